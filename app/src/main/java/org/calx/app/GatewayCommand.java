@@ -41,7 +41,7 @@ import org.calx.gateway.internal.binary.BinaryServer;
 import org.calx.gateway.internal.binary.BinarySettings;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.gateway.web.TlsFiles;
-import org.calx.service.internal.CardPayers;
+import org.calx.service.internal.facts.CardPayers;
 import org.calx.support.internal.due.DueRoute;
 import org.calx.support.internal.limits.Limits;
 import org.calx.support.internal.reads.ReadLog;

@@ -4,7 +4,7 @@ import java.util.List;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.risk.internal.CurveSettings;
-import org.calx.service.internal.Ageing;
+import org.calx.service.internal.curve.Ageing;
 
 /** The section {@code curve} of {@code venue.conf}, which the publisher enforces. */
 final class CurveSection {

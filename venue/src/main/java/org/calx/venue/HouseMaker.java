@@ -11,7 +11,7 @@ import org.calx.model.Currency;
 import org.calx.model.Decimals;
 import org.calx.model.SenderRole;
 import org.calx.model.VenueLimits;
-import org.calx.service.internal.house.LargeOrders;
+import org.calx.risk.internal.house.LargeOrders;
 
 /** The venue's own market makers. Each has its section under {@code services}, its account, its sender and its process. */
 enum HouseMaker {

@@ -12,7 +12,7 @@ import java.util.Set;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
-import org.calx.index.internal.PowerSource;
+import org.calx.index.internal.power.PowerSource;
 import org.calx.index.power.PowerZone;
 import org.calx.model.Currency;
 import org.calx.venue.internal.fixing.PowerZones;

@@ -16,7 +16,7 @@ import org.agrona.IoUtil;
 import org.calx.api.client.SigningKey;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.index.internal.PowerSource;
+import org.calx.index.internal.power.PowerSource;
 import org.calx.index.power.PowerZone;
 import org.calx.service.PrivateFiles;
 import org.calx.venue.internal.Inventory;

@@ -22,7 +22,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.InProcess;
 import org.calx.app.UserError;
 import org.calx.index.input.InputException;
-import org.calx.index.internal.DayEvidence;
+import org.calx.index.internal.power.DayEvidence;
 import org.calx.index.venue.IndexValue;
 import org.calx.index.venue.ZoneValues;
 import org.calx.venue.Preset;

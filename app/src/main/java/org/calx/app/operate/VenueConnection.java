@@ -13,7 +13,7 @@ import org.calx.app.operate.internal.KeptViews;
 import org.calx.model.VenueLimits;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ClusterConnection;
-import org.calx.service.internal.JoinPoint;
+import org.calx.service.internal.history.JoinPoint;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 

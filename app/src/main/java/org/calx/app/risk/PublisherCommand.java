@@ -15,9 +15,9 @@ import org.calx.risk.publish.Publisher;
 import org.calx.service.ClusterConnection;
 import org.calx.service.Problem;
 import org.calx.service.ServiceProcess;
-import org.calx.service.internal.JoinPoint;
-import org.calx.service.internal.PartyRegister;
-import org.calx.service.internal.StakeRegister;
+import org.calx.service.internal.history.JoinPoint;
+import org.calx.service.internal.registers.PartyRegister;
+import org.calx.service.internal.registers.StakeRegister;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

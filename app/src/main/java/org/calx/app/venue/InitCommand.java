@@ -22,7 +22,7 @@ import org.calx.app.config.HostPort;
 import org.calx.app.internal.PowerSourceOptions;
 import org.calx.app.operate.OptionNumbers;
 import org.calx.gateway.auth.MasterKey;
-import org.calx.index.internal.PowerSource;
+import org.calx.index.internal.power.PowerSource;
 import org.calx.service.supervisor.FreePorts;
 import org.calx.venue.BinarySection;
 import org.calx.venue.ContractTemplate;

@@ -5,26 +5,25 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.calx.api.client.WallClock;
 import org.calx.app.config.ConfigFile;
-import org.calx.grid.api.GridErrors;
-import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.instance.Templates;
-import org.calx.grid.internal.CardJournal;
-import org.calx.grid.internal.Commission;
-import org.calx.grid.internal.DefaultImages;
-import org.calx.grid.internal.MeteredTotals;
-import org.calx.grid.internal.Owners;
-import org.calx.grid.internal.Providers;
-import org.calx.grid.internal.Rentals;
-import org.calx.grid.internal.RentedStake;
 import org.calx.grid.internal.card.CardSettings;
+import org.calx.grid.internal.methods.GridMethods;
+import org.calx.grid.internal.methods.InstanceMethods;
+import org.calx.grid.internal.methods.UsageProofMethods;
+import org.calx.grid.internal.providers.GpuVerifier;
+import org.calx.grid.internal.recovery.UnclaimedDesk;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.RelaySettings;
+import org.calx.grid.internal.service.CardDesk;
+import org.calx.grid.internal.service.GridService;
+import org.calx.grid.internal.state.Commission;
+import org.calx.grid.internal.state.DefaultImages;
+import org.calx.grid.internal.state.Owners;
+import org.calx.grid.internal.state.Providers;
 import org.calx.grid.job.FileStore;
-import org.calx.grid.job.StoredFiles;
 import org.calx.grid.job.Tickets;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.JobSecrets;
@@ -33,22 +32,12 @@ import org.calx.grid.state.Settings;
 import org.calx.model.Privilege;
 import org.calx.service.CustomerCountries;
 import org.calx.service.Service;
-import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
 import org.calx.service.VenueFact;
 import org.calx.service.account.AccountFact;
-import org.calx.service.internal.CardPayers;
-import org.calx.service.internal.ComputeFacts.Capacities;
-import org.calx.service.internal.ComputeFacts.Capacity;
-import org.calx.service.internal.CountryRegister;
-import org.calx.service.internal.FactClient;
-import org.calx.service.internal.MoneyFacts;
-import org.calx.service.internal.PartyRegister;
-import org.calx.service.internal.SharedFacts;
 import org.calx.service.internal.shares.FairShares;
-import org.calx.service.internal.tax.AccountNames;
 import org.calx.service.internal.tax.Papers;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.method.ServiceApi;
@@ -166,43 +155,7 @@ public final class GridProvider implements ServiceProvider {
         service.cardDesk = CardDesk.of(service.grid, CardSettings.read(config), clock);
         service.unclaimedDesk = new UnclaimedDesk(service.grid, service.cardDesk.cards(), files.unclaimed());
         routeData(service, api, files);
-        ServiceMethods<Grid> methods = new ServiceMethods<>(runtime, api, service::transact);
-        methods.beforeEach((grid, caller) -> grid.actor.set(caller));
-        methods.beforeEachCommand((grid, _) -> grid.actor.beginCommand());
-        GridOrphans.declare(service, api);
-        new SharingMethods(service, methods).declare();
-        new AgentMethods(service, methods).declare();
-        new BuyerMethods(service, methods).declare();
-        new PaperMethods(service, methods, new AccountNames(runtime::venue, config)).declare(api);
-        new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
-        new TaskMethods(service, methods).declare();
-        new StorageMethods(new StoredFiles(service.grid, files), methods).declare();
-        new EndpointMethods(service, methods).declare();
-        new ServingMethods(service.services, methods).declare();
-        new BatchMethods(service, methods).declare();
-        new InstanceMethods(service, methods).declare();
-        new RenewalMethods(service, methods).declare();
-        new DeliveryMethods(service, methods).declare();
-        new TransferMethods(service, methods).declare();
-        new SellerMethods(service, methods).declare();
-        new ProviderMethods(service.grid, service.grid.providers, service.matcher, methods).declare();
-        new AvailabilityMethods(service, methods).declare();
-        new AttestationMethods(service, methods, GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY)))
-                .declare();
-        new BookMethods(service, methods).declare(api);
-        new ConversionMethods(service, methods).declare();
-        new HedgeRequestMethods(service.grid, service.hedgeRequests, methods).declare();
-        new ContractMethods(service.tenders, methods).declare();
-        new BudgetMethods(service.grid, service.bills, methods).declare(api);
-        new ChartMethods(service, methods).declare();
-        new CreditMethods(service, methods).declare();
-        new CardMethods(service.cardDesk.cards(), methods).declare();
-        new GridRecovery(service).declare(api);
-        new LeaseSync(service, methods).declare(api);
-        new TitleSync(service.grid).declare(api);
-        SealedSecrets.declare(api, service.grid, service.tasks.secrets());
-        shareFacts(service, api, config);
-        allowWhileRestricted(api);
+        GridMethods.declare(service, api, config);
         return service;
     }
 
@@ -227,74 +180,6 @@ public final class GridProvider implements ServiceProvider {
         grid.taxRules = TaxRules.read(config, grid.settings.issuer());
         grid.commission = Commission.read(config);
         InstanceMethods.configure(grid, config);
-    }
-
-    private static void allowWhileRestricted(ServiceApi api) {
-        api.rejectRestrictedWith(GridErrors.WRONG_STATE)
-                .allowWhileRestricted(
-                        "release",
-                        "dispute",
-                        "dispute_fee",
-                        "accept_usage",
-                        "contest",
-                        "set_autostop",
-                        "stop_instance",
-                        "set_instance_autostop",
-                        "delete_instance",
-                        "delete_disk_copy",
-                        "delete_saved_folder",
-                        "delete_volume",
-                        "cancel_job",
-                        "set_sharing",
-                        "rotate_endpoint_token",
-                        "set_endpoint_access",
-                        "delete_service",
-                        "cancel_array",
-                        "cancel_order",
-                        "cancel_basis",
-                        "cancel_hedge_request",
-                        "cancel_tender",
-                        "pay_contract",
-                        "terminate_contract",
-                        "delete_outputs",
-                        "delete_uploads",
-                        "set_budget",
-                        "set_barred_countries",
-                        "set_cluster_offer",
-                        "remove",
-                        "remove_card",
-                        "concede");
-    }
-
-    private static void shareFacts(GridService service, ServiceApi api, ConfigFile config) {
-        Grid grid = service.grid;
-        grid.relations.follow(PartyRegister.of(config));
-        FactClient.of(config, SharedFacts.CUSTOMER_COUNTRIES)
-                .filter(_ -> !config.has("supervision-config"))
-                .map(CountryRegister::new)
-                .ifPresent(grid.bars::follow);
-        FactClient.of(config, SharedFacts.SAME_FOUNDER).ifPresent(grid.cardCredit.linkedDebts::follow);
-        CardPayers.fact()
-                .serve(
-                        api,
-                        _ -> new SharedFacts.Accounts(
-                                grid.runtime.shares().levels().cardPayers()));
-        MoneyFacts.CARD_TOTALS.serveFromStore(
-                api, grid.runtime, (sql, from) -> new CardJournal(sql, grid.settings.currency()).totals(from.day()));
-        MoneyFacts.CARD_DAYS.serveFromStore(
-                api, grid.runtime, (sql, query) -> new CardJournal(sql, grid.settings.currency()).days(query));
-        SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
-        SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
-        SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
-        SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));
-        SharedFacts.METERED_USE.serve(api, query -> grid.transact(() -> new MeteredTotals(grid).of(query.accountId())));
-        SharedFacts.CAPACITY.serve(
-                api,
-                _ -> service.transact(
-                        _ -> new Capacities(service.offers.list(new OfferFilter(Optional.empty())).stream()
-                                .map(offer -> new Capacity(
-                                        offer.model(), offer.region(), offer.capacity(), offer.available()))
-                                .toList())));
     }
 
     @Override

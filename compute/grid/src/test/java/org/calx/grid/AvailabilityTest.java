@@ -19,6 +19,7 @@ import org.calx.grid.api.Renting.Offer;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.internal.Availability;
 import org.calx.grid.protocol.internal.Availability.ClusterOffer;

@@ -18,6 +18,7 @@ import org.calx.grid.internal.card.CardApi.CardPaymentView;
 import org.calx.grid.internal.card.CardApi.GetCardActivity;
 import org.calx.grid.internal.card.CardApi.PayByCard;
 import org.calx.grid.internal.card.CardApi.RefundCardCredit;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.state.Amounts;
 import org.calx.model.Currency;
 import org.calx.model.SenderRole;

@@ -21,6 +21,7 @@ import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.cli.TeamCommands;
 import org.calx.grid.cli.Terminal;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.state.Grid;

@@ -33,6 +33,7 @@ import org.calx.grid.api.Trading.CurveMonth;
 import org.calx.grid.api.Trading.GetCurve;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderState;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.Currency;

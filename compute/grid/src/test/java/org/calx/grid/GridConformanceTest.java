@@ -11,6 +11,7 @@ import java.time.InstantSource;
 import java.util.Optional;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.state.Grid;

@@ -9,8 +9,9 @@ import static org.calx.grid.Market.h100;
 import java.util.function.Consumer;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.LeaseMoney;
-import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.leases.LeaseStates;
+import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.state.Grid;
 import org.junit.jupiter.api.Test;
 

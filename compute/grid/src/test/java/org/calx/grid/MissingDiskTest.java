@@ -3,8 +3,9 @@ package org.calx.grid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
+import org.calx.grid.internal.service.GridService;
 import org.calx.model.GapKind;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 

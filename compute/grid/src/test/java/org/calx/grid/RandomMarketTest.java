@@ -29,6 +29,7 @@ import org.calx.grid.api.Selling.SetBond;
 import org.calx.grid.api.Trading.OrderTerms;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.card.CardApi.CardLine;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.state.Amounts;

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.config.ConfigFile;
-import org.calx.service.internal.StoreRevision;
+import org.calx.service.internal.facts.StoreRevision;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;

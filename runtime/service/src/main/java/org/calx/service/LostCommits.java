@@ -12,7 +12,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.model.BlockKind;
 import org.calx.model.GapKind;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.CashEvents;
 import org.calx.service.internal.recovery.LostMove;

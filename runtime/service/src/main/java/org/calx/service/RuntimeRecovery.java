@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.model.ProtocolVersion;
 import org.calx.service.account.PaymentPurpose;
-import org.calx.service.internal.PaymentLinks;
+import org.calx.service.internal.facts.PaymentLinks;
 import org.calx.service.internal.recovery.CashEvents;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.RecoveryHost;

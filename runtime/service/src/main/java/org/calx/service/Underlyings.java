@@ -13,7 +13,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
-import org.calx.service.internal.Ageing;
+import org.calx.service.internal.curve.Ageing;
 import org.calx.table.TableFault;
 import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.Commodity;

@@ -29,7 +29,7 @@ import org.calx.service.Outage;
 import org.calx.service.Problem;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.internal.NettedService;
+import org.calx.service.internal.history.NettedService;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.money.Payment;

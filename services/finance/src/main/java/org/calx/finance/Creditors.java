@@ -25,8 +25,8 @@ import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 import org.calx.finance.units.Security;
 import org.calx.model.Currency;
-import org.calx.service.internal.EstateFacts.AccountReport;
-import org.calx.service.internal.EstateFacts.Owed;
+import org.calx.service.internal.facts.EstateFacts.AccountReport;
+import org.calx.service.internal.facts.EstateFacts.Owed;
 
 /** The claims in one default, and how cash is shared among them. The exchange pays the first rank itself. */
 record Creditors(Books books, DefaultCase open) {

@@ -20,9 +20,9 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.VenueFact;
 import org.calx.service.account.AccountFact;
-import org.calx.service.internal.Fact;
-import org.calx.service.internal.FactClient;
-import org.calx.service.internal.SharedFacts;
+import org.calx.service.internal.facts.Fact;
+import org.calx.service.internal.facts.FactClient;
+import org.calx.service.internal.facts.SharedFacts;
 import org.calx.service.method.ServiceApi;
 import org.calx.view.Detail;
 

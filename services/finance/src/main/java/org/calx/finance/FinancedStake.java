@@ -10,8 +10,8 @@ import org.calx.finance.delivery.Policy;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
-import org.calx.service.internal.Ageing;
-import org.calx.service.internal.MoneyAtStake;
+import org.calx.service.internal.curve.Ageing;
+import org.calx.service.internal.facts.MoneyAtStake;
 
 /** Counts the hours whose price values a loan's collateral, or settles a swap or a policy. */
 record FinancedStake(Books books) {

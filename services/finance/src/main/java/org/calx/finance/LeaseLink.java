@@ -13,13 +13,13 @@ import org.calx.finance.internal.Commitments;
 import org.calx.finance.state.Books;
 import org.calx.model.Side;
 import org.calx.service.Problem;
-import org.calx.service.internal.ComputeFacts.DepositPayout;
-import org.calx.service.internal.ComputeFacts.HoursQuery;
-import org.calx.service.internal.ComputeFacts.LeaseRevenue;
-import org.calx.service.internal.ComputeFacts.RevenueQuery;
-import org.calx.service.internal.ComputeFacts.Revenues;
-import org.calx.service.internal.EstateFacts.EstateQuery;
-import org.calx.service.internal.FactClient;
+import org.calx.service.internal.facts.ComputeFacts.DepositPayout;
+import org.calx.service.internal.facts.ComputeFacts.HoursQuery;
+import org.calx.service.internal.facts.ComputeFacts.LeaseRevenue;
+import org.calx.service.internal.facts.ComputeFacts.RevenueQuery;
+import org.calx.service.internal.facts.ComputeFacts.Revenues;
+import org.calx.service.internal.facts.EstateFacts.EstateQuery;
+import org.calx.service.internal.facts.FactClient;
 import org.calx.support.internal.due.DueWork;
 
 /** Asks the compute market what the financed leases have earned, what the swaps' holders were billed, and what pledged titles owe. */

@@ -17,12 +17,12 @@ import org.calx.finance.internal.ledger.LedgerApi.RetireTitle;
 import org.calx.finance.internal.ledger.Verdicts;
 import org.calx.finance.state.Books;
 import org.calx.service.Problem;
-import org.calx.service.internal.LedgerFacts;
-import org.calx.service.internal.LedgerFacts.Changes;
-import org.calx.service.internal.LedgerFacts.Register;
-import org.calx.service.internal.LedgerFacts.Report;
-import org.calx.service.internal.LedgerFacts.Status;
-import org.calx.service.internal.LedgerFacts.Verdict;
+import org.calx.service.internal.facts.LedgerFacts;
+import org.calx.service.internal.facts.LedgerFacts.Changes;
+import org.calx.service.internal.facts.LedgerFacts.Register;
+import org.calx.service.internal.facts.LedgerFacts.Report;
+import org.calx.service.internal.facts.LedgerFacts.Status;
+import org.calx.service.internal.facts.LedgerFacts.Verdict;
 import org.calx.service.method.Access;
 import org.calx.service.method.ServiceApi;
 

@@ -19,7 +19,7 @@ import org.calx.finance.api.Lending.LoanView;
 import org.calx.model.Currency;
 import org.calx.model.GapKind;
 import org.calx.model.MarketPhase;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.method.ApiException;
 import org.calx.service.store.Store;
 import org.junit.jupiter.api.Test;

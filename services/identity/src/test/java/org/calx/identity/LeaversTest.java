@@ -15,7 +15,7 @@ import org.calx.gateway.internal.TrustLimits;
 import org.calx.identity.IdentityVenue.Person;
 import org.calx.model.ApiKey;
 import org.calx.model.internal.ApiVersion;
-import org.calx.service.internal.SharedFacts;
+import org.calx.service.internal.facts.SharedFacts;
 import org.calx.support.internal.limits.Limits;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Poll;

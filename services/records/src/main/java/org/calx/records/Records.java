@@ -18,7 +18,7 @@ import org.calx.records.internal.books.Bookkeeper;
 import org.calx.service.Erasure;
 import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.internal.NettedService;
+import org.calx.service.internal.history.NettedService;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.method.internal.Watermark;

@@ -17,11 +17,11 @@ import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.PaymentPurpose;
-import org.calx.service.internal.AccountFacts;
-import org.calx.service.internal.AccountFacts.Movement;
-import org.calx.service.internal.AccountFacts.Movements;
-import org.calx.service.internal.FactClient;
-import org.calx.service.internal.PaymentLinks.Link;
+import org.calx.service.internal.facts.AccountFacts;
+import org.calx.service.internal.facts.AccountFacts.Movement;
+import org.calx.service.internal.facts.AccountFacts.Movements;
+import org.calx.service.internal.facts.FactClient;
+import org.calx.service.internal.facts.PaymentLinks.Link;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;
 

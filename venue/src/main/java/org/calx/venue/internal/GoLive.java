@@ -8,7 +8,7 @@ import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.model.GapKind;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.venue.Deployment;

@@ -9,7 +9,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.service.ServiceHost;
 import org.calx.service.ServiceProvider;
 import org.calx.service.StoredProblems;
-import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.history.StoreMark;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.venue.RegisteredService;

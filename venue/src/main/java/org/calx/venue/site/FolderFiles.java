@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.calx.service.internal.PeerGrant;
+import org.calx.service.internal.facts.PeerGrant;
 import org.calx.support.internal.cold.ColdFiles;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;

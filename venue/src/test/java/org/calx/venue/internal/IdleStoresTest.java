@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.cluster.internal.EventsHold;
-import org.calx.service.internal.StoreMark;
+import org.calx.service.internal.history.StoreMark;
 import org.calx.venue.FolderVenue;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;

@@ -8,7 +8,7 @@ import org.calx.index.Medians;
 import org.calx.index.input.Observation;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.SeriesKey;
-import org.calx.index.internal.OfferSources;
+import org.calx.index.internal.evidence.OfferSources;
 
 /** Turns the rows of one day, in order of the days, into the figures of their series. */
 public final class DayCheck {

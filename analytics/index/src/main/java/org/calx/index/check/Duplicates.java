@@ -9,7 +9,7 @@ import java.util.Set;
 import org.calx.index.input.Observation;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.SeriesKey;
-import org.calx.index.internal.OfferSources;
+import org.calx.index.internal.evidence.OfferSources;
 
 /**
  * Lets each offer count once. A second row of the same series at the same price is refused; where a provider is seen through two

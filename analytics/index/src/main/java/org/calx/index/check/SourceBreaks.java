@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.calx.index.input.Observation;
 import org.calx.index.input.SeriesKey;
-import org.calx.index.internal.OfferSources;
+import org.calx.index.internal.evidence.OfferSources;
 
 /**
  * Notices that a source has changed what it collects: most of what it had on its last day is gone. On such a day its moves

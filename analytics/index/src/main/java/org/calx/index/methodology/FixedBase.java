@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.index.check.SeriesFigure;
-import org.calx.index.internal.OfferSources;
+import org.calx.index.internal.evidence.OfferSources;
 
 /**
  * The value of a panel under {@code calx-4}. Each provider keeps the premium over the index with which it first appeared. So the same

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.calx.index.internal.PowerMarket;
+import org.calx.index.internal.power.PowerMarket;
 
 /** Names of bidding zones in the headers and cells of the usual exports. */
 final class ZoneNames {

@@ -21,7 +21,7 @@ import org.calx.index.input.ObservationCsv;
 import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.SideInputs;
-import org.calx.index.internal.RentalFiles;
+import org.calx.index.internal.evidence.RentalFiles;
 import org.calx.index.market.RowCorrection;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintSigner;

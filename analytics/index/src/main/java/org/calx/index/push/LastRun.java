@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.time.LocalDate;
 import java.util.List;
-import org.calx.index.internal.FixingEvidence;
+import org.calx.index.internal.evidence.FixingEvidence;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.run.IndexRun;
 import org.calx.index.run.Publication;

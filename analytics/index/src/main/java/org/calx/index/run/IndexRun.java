@@ -15,9 +15,9 @@ import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.SideInputs;
-import org.calx.index.internal.FixingWeigher;
-import org.calx.index.internal.ListedIndices;
-import org.calx.index.internal.RentalBlend;
+import org.calx.index.internal.evidence.FixingWeigher;
+import org.calx.index.internal.evidence.ListedIndices;
+import org.calx.index.internal.evidence.RentalBlend;
 import org.calx.index.methodology.DayResult;
 import org.calx.index.methodology.Methodology;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.calx.index.internal.FixingEvidence;
+import org.calx.index.internal.evidence.FixingEvidence;
 import org.calx.index.methodology.Methodology;
 import org.calx.report.Seeds;
 import org.junit.jupiter.api.RepeatedTest;

@@ -6,7 +6,7 @@ import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
-import org.calx.service.internal.Ageing;
+import org.calx.service.internal.curve.Ageing;
 
 /**
  * What counts as evidence for one product's curve. Shares are fractions: 0.1 is 10 %.

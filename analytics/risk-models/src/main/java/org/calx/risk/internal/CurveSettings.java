@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
-import org.calx.service.internal.Ageing;
+import org.calx.service.internal.curve.Ageing;
 
 /**
  * The curve's configuration.

@@ -34,7 +34,7 @@ import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
-import org.calx.grid.internal.IdleFloor;
+import org.calx.grid.internal.state.IdleFloor;
 import org.calx.grid.state.Amounts;
 
 /** The commands of the lease book. */

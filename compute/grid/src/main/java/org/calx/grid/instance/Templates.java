@@ -12,7 +12,7 @@ import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Needing;
-import org.calx.grid.internal.Needs;
+import org.calx.grid.internal.state.Needs;
 import org.calx.grid.job.Jobs;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;

@@ -15,7 +15,7 @@ import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.BatchPlan;
 import org.calx.grid.api.internal.Batching.RunBatch;
 import org.calx.grid.api.internal.Quoted;
-import org.calx.grid.internal.Wish;
+import org.calx.grid.internal.state.Wish;
 import org.calx.grid.job.TaskFile.Member;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.market.Renewals;

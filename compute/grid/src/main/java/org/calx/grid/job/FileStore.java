@@ -35,7 +35,7 @@ import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.internal.Storage;
-import org.calx.grid.internal.UnclaimedFiles;
+import org.calx.grid.internal.lost.UnclaimedFiles;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.job.PieceStorage.Stored;
 import org.calx.grid.protocol.Pieces;

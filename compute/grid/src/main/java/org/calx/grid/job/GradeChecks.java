@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Tasks.CheckLease;
-import org.calx.grid.internal.WorkloadStates;
+import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Benchmark;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;

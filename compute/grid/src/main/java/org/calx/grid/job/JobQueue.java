@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
-import org.calx.grid.internal.Wish;
+import org.calx.grid.internal.state.Wish;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Account;

@@ -8,7 +8,7 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.internal.Batching.GetJobRuns;
 import org.calx.grid.api.internal.Batching.JobRun;
 import org.calx.grid.api.internal.Batching.JobRunPage;
-import org.calx.grid.internal.JobDeadline;
+import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;

@@ -1,8 +1,8 @@
 package org.calx.grid.job;
 
-import org.calx.grid.internal.DiskCopies;
-import org.calx.grid.internal.DiskFiles;
-import org.calx.grid.internal.DiskState;
+import org.calx.grid.internal.state.DiskFiles;
+import org.calx.grid.internal.state.DiskState;
+import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.grid.api.internal.Batching;
-import org.calx.grid.internal.DiskFiles;
+import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;

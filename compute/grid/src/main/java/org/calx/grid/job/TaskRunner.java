@@ -8,7 +8,7 @@ import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.RunBatch;
-import org.calx.grid.internal.Needs;
+import org.calx.grid.internal.state.Needs;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;

@@ -16,7 +16,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Selling.PlaceBid;
-import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;

@@ -2,12 +2,12 @@ package org.calx.grid.market;
 
 import java.util.Comparator;
 import java.util.List;
-import org.calx.grid.internal.ContractApi.ContractPricing;
-import org.calx.grid.internal.ContractApi.ContractSide;
-import org.calx.grid.internal.ContractNotices;
-import org.calx.grid.internal.ContractValue;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.FirmContract.Month;
+import org.calx.grid.internal.api.ContractApi.ContractPricing;
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.contracts.ContractNotices;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.money.ContractDamages;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;

@@ -2,8 +2,8 @@ package org.calx.grid.market;
 
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.ModelCurve;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Conversion;

@@ -2,8 +2,8 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.LeaseMoney;
-import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.leases.LeaseStates;
+import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;

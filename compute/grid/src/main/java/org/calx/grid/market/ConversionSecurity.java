@@ -1,9 +1,9 @@
 package org.calx.grid.market;
 
 import org.calx.grid.api.Trading.OrderSide;
-import org.calx.grid.internal.Deposits;
-import org.calx.grid.internal.PaymentCause;
-import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.internal.contracts.Deposits;
+import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.BasisQuote;
 import org.calx.grid.state.Conversion;

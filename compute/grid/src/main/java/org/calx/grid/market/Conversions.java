@@ -13,7 +13,7 @@ import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Trading.OrderSide;
-import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.BasisQuote;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.calx.grid.internal.Needs;
+import org.calx.grid.internal.state.Needs;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;

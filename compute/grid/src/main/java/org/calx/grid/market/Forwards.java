@@ -12,7 +12,7 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.market.Reservations.Sale;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;

@@ -1,9 +1,9 @@
 package org.calx.grid.market;
 
 import java.util.Set;
-import org.calx.grid.internal.FileVisits;
-import org.calx.grid.internal.InstanceFit;
-import org.calx.grid.internal.Needs;
+import org.calx.grid.internal.state.Needs;
+import org.calx.grid.internal.storage.FileVisits;
+import org.calx.grid.internal.workloads.InstanceFit;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Node;

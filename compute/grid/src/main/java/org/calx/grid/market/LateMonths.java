@@ -2,8 +2,8 @@ package org.calx.grid.market;
 
 import java.util.List;
 import java.util.Optional;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.FirmContract.Month;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;

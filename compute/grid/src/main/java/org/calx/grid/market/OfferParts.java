@@ -3,7 +3,7 @@ package org.calx.grid.market;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.calx.grid.internal.LeaseMoney;
+import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;

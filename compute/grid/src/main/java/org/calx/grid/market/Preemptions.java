@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.WorkloadStates;
+import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;

@@ -1,7 +1,7 @@
 package org.calx.grid.market;
 
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.FirmContract;
+import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 

@@ -15,7 +15,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.fleet.health.Reading;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Selling.JoinToken;
-import org.calx.grid.internal.DiskCopies;
+import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;
 import org.calx.grid.protocol.Enrolment.Join;

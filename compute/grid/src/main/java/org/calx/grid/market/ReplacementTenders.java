@@ -5,16 +5,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.internal.ContractApi.ContractPricing;
-import org.calx.grid.internal.ContractApi.ContractSide;
-import org.calx.grid.internal.ContractApi.FirmContractState;
-import org.calx.grid.internal.ContractApi.TenderTerms;
-import org.calx.grid.internal.ContractNotices;
-import org.calx.grid.internal.ContractValue;
-import org.calx.grid.internal.DamagesTest;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.ModelCurve;
-import org.calx.grid.internal.Tender;
+import org.calx.grid.internal.api.ContractApi.ContractPricing;
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.api.ContractApi.FirmContractState;
+import org.calx.grid.internal.api.ContractApi.TenderTerms;
+import org.calx.grid.internal.contracts.ContractNotices;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.DamagesTest;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ModelCurve;
+import org.calx.grid.internal.state.Tender;
 import org.calx.grid.state.Grid;
 
 /**

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
-import org.calx.grid.internal.Draw;
+import org.calx.grid.internal.state.Draw;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Locale;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.Shape;
+import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;

@@ -2,8 +2,8 @@ package org.calx.grid.money;
 
 import java.util.Optional;
 import java.util.OptionalInt;
-import org.calx.grid.internal.CardCredit;
-import org.calx.grid.internal.CardCredit.Funding;
+import org.calx.grid.internal.state.CardCredit;
+import org.calx.grid.internal.state.CardCredit.Funding;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.RejectReason;

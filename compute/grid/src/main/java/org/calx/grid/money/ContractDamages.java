@@ -2,13 +2,13 @@ package org.calx.grid.money;
 
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.ContractApi.ContractSide;
-import org.calx.grid.internal.ContractNotices;
-import org.calx.grid.internal.ContractParts;
-import org.calx.grid.internal.ContractValue;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.PaymentCause;
-import org.calx.grid.internal.PaymentCause.Purpose;
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.contracts.ContractNotices;
+import org.calx.grid.internal.contracts.ContractParts;
+import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 

@@ -8,7 +8,7 @@ import java.util.TreeSet;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.LeaseStates;
+import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;

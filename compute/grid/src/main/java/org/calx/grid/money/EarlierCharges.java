@@ -3,7 +3,7 @@ package org.calx.grid.money;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
-import org.calx.grid.internal.UsageMonths;
+import org.calx.grid.internal.money.UsageMonths;
 import org.calx.grid.state.Grid;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.TaxEntry;

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.Outage;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 
 /**
  * The undelivered time for which no provider is blamed: a lease could not begin because the venue was away, or the venue has lost its

@@ -1,9 +1,9 @@
 package org.calx.grid.money;
 
-import org.calx.grid.internal.Commission;
-import org.calx.grid.internal.PaymentCause;
-import org.calx.grid.internal.PaymentCause.Purpose;
-import org.calx.grid.internal.Sale;
+import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Sale;
+import org.calx.grid.internal.state.Commission;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.ProtocolVersion;

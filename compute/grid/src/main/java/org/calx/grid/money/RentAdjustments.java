@@ -1,13 +1,13 @@
 package org.calx.grid.money;
 
-import org.calx.grid.internal.Commission;
-import org.calx.grid.internal.ContractApi.ContractSide;
-import org.calx.grid.internal.ContractApi.FirmContractState;
-import org.calx.grid.internal.ContractParts;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.IndexRent;
-import org.calx.grid.internal.PaymentCause;
-import org.calx.grid.internal.Sale;
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.api.ContractApi.FirmContractState;
+import org.calx.grid.internal.contracts.ContractParts;
+import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.Sale;
+import org.calx.grid.internal.state.Commission;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.IndexRent;
 import org.calx.grid.state.Grid;
 
 /** Counts the delivered hours of contracts at the index, and pays the difference between their instalments and the month's mean. */

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.calx.grid.api.Billing.RentalTrade;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.Rentals;
+import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
-import org.calx.service.internal.SharedFacts.Rental;
+import org.calx.service.internal.facts.SharedFacts.Rental;
 
 /** Sums a day's rentals outside the lease book by cluster, model and tier. */
 record RentalTrades(Grid grid, Bills bills) {

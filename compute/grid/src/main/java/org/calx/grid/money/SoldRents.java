@@ -8,16 +8,16 @@ import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.calx.grid.internal.FirmContract;
-import org.calx.grid.internal.LostRentSales;
-import org.calx.grid.internal.SoldRent;
+import org.calx.grid.internal.lost.LostRentSales;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.SoldRent;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
-import org.calx.service.internal.EstateFacts.RentSale;
-import org.calx.service.internal.EstateFacts.SaleState;
+import org.calx.service.internal.facts.EstateFacts.RentSale;
+import org.calx.service.internal.facts.EstateFacts.SaleState;
 
 /** Pays sold rent from escrow to its buyer, in whose earnings it counts. It is the only class that changes a {@link SoldRent}. */
 record SoldRents(Grid grid, Bills bills) {

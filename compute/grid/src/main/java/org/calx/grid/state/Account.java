@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.calx.grid.api.internal.Choosing.Admission;
-import org.calx.grid.internal.CloseOut;
-import org.calx.grid.internal.IdleFloor;
-import org.calx.grid.internal.KeptFolder;
-import org.calx.grid.internal.ProviderRecord;
-import org.calx.grid.internal.SoldRent;
+import org.calx.grid.internal.state.CloseOut;
+import org.calx.grid.internal.state.IdleFloor;
+import org.calx.grid.internal.state.KeptFolder;
+import org.calx.grid.internal.state.ProviderRecord;
+import org.calx.grid.internal.state.SoldRent;
 import org.calx.model.Rating;
 
 /** What the service knows of an exchange account. Its id is the account's. */

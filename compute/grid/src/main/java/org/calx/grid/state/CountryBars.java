@@ -11,7 +11,7 @@ import org.calx.app.UserError;
 import org.calx.grid.api.GridErrors;
 import org.calx.service.CustomerCountries;
 import org.calx.service.Problem;
-import org.calx.service.internal.CountryRegister;
+import org.calx.service.internal.registers.CountryRegister;
 import org.calx.service.method.ApiException;
 import org.calx.service.store.StoreException;
 

@@ -1,7 +1,7 @@
 package org.calx.grid.state;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import org.calx.grid.internal.Owners;
+import org.calx.grid.internal.state.Owners;
 
 /** An entity that is stored as JSON of its public fields. Call {@link Grid#changed} before changing one. */
 @JsonAutoDetect(getterVisibility = JsonAutoDetect.Visibility.NONE, isGetterVisibility = JsonAutoDetect.Visibility.NONE)

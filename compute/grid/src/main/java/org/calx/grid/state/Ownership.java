@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.internal.UrlGrant;
+import org.calx.grid.internal.state.UrlGrant;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 

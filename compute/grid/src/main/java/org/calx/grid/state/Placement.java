@@ -2,7 +2,7 @@ package org.calx.grid.state;
 
 import java.util.List;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.Draw;
+import org.calx.grid.internal.state.Draw;
 
 /** Units of one node that belong to a lease for some time, and what the provider has reported of them. */
 public final class Placement {

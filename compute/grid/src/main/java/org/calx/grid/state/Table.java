@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
-import org.calx.grid.internal.Owners;
+import org.calx.grid.internal.state.Owners;
 import org.calx.service.Requests;
 import org.calx.service.store.EntityTable;
 

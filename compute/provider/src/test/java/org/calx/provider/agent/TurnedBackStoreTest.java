@@ -31,7 +31,7 @@ import org.calx.model.ApiKey;
 import org.calx.model.GapKind;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;

@@ -11,7 +11,7 @@ import org.calx.model.RejectReason;
 import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.PaymentPurpose;
-import org.calx.service.internal.PaymentLinks;
+import org.calx.service.internal.facts.PaymentLinks;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.ClosedAccounts;
 import org.calx.service.internal.recovery.Recovery;

@@ -20,14 +20,14 @@ import org.calx.finance.internal.ledger.LedgerApi.LedgerRecord;
 import org.calx.finance.internal.ledger.LedgerApi.LoanLien;
 import org.calx.finance.internal.ledger.Verdicts;
 import org.calx.finance.state.Books;
-import org.calx.service.internal.LedgerFacts.LienRow;
-import org.calx.service.internal.LedgerFacts.OwnerChange;
-import org.calx.service.internal.LedgerFacts.Register;
-import org.calx.service.internal.LedgerFacts.Retirement;
-import org.calx.service.internal.LedgerFacts.Status;
-import org.calx.service.internal.LedgerFacts.TitleRow;
-import org.calx.service.internal.LedgerFacts.Verdict;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.facts.LedgerFacts.LienRow;
+import org.calx.service.internal.facts.LedgerFacts.OwnerChange;
+import org.calx.service.internal.facts.LedgerFacts.Register;
+import org.calx.service.internal.facts.LedgerFacts.Retirement;
+import org.calx.service.internal.facts.LedgerFacts.Status;
+import org.calx.service.internal.facts.LedgerFacts.TitleRow;
+import org.calx.service.internal.facts.LedgerFacts.Verdict;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.internal.recovery.OpenItems;
 
 /**

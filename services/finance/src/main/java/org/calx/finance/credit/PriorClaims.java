@@ -18,7 +18,7 @@ import org.calx.finance.internal.Commitments;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
-import org.calx.service.internal.EstateFacts.BookedHours;
+import org.calx.service.internal.facts.EstateFacts.BookedHours;
 
 /** What ranks before a loan on its GPUs, and so leaves their value: sold rent, and hours that are promised below the market's price. */
 record PriorClaims(Books books, Facility loan) {

@@ -15,7 +15,7 @@ import org.calx.finance.state.Money;
 import org.calx.finance.state.Settings;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
-import org.calx.service.internal.FinalPrices;
+import org.calx.service.internal.prices.FinalPrices;
 import org.calx.service.method.ApiException;
 import org.calx.view.InstrumentView;
 

@@ -10,7 +10,7 @@ import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
-import org.calx.service.internal.FinalPrices;
+import org.calx.service.internal.prices.FinalPrices;
 import org.calx.service.money.Payment;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;

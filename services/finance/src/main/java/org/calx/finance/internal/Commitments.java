@@ -3,7 +3,7 @@ package org.calx.finance.internal;
 import java.util.List;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
-import org.calx.service.internal.EstateFacts.AccountReport;
+import org.calx.service.internal.facts.EstateFacts.AccountReport;
 
 /** The compute market's last report on an account, under the account's number. */
 public final class Commitments extends Document {

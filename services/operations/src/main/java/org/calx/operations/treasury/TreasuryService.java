@@ -26,7 +26,7 @@ import org.calx.operations.treasury.Shapes.Liquidity;
 import org.calx.operations.treasury.Shapes.Need;
 import org.calx.service.Erasure;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.internal.NettedService;
+import org.calx.service.internal.history.NettedService;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;
 import org.calx.view.WithdrawalView;

@@ -14,7 +14,7 @@ import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.AccountFact;
 import org.calx.service.account.AccountQuestions;
-import org.calx.service.internal.AccountFacts;
+import org.calx.service.internal.facts.AccountFacts;
 import org.calx.service.internal.keys.Reencryption;
 import org.calx.service.internal.keys.SealedColumn;
 import org.calx.service.internal.mail.MailQueue;

@@ -22,7 +22,7 @@ import org.calx.service.Problem;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.StoredProblems;
-import org.calx.service.internal.NettedService;
+import org.calx.service.internal.history.NettedService;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;

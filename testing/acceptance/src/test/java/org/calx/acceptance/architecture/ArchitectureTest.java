@@ -21,7 +21,7 @@ import org.calx.service.Peer;
 import org.calx.service.Service;
 import org.calx.service.ServiceProvider;
 import org.calx.service.account.AccountFact;
-import org.calx.service.internal.PeerGrant;
+import org.calx.service.internal.facts.PeerGrant;
 import org.calx.service.money.Payments;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -181,7 +181,9 @@ class ArchitectureTest {
         for (ServiceProvider provider : ServiceProvider.all()) {
             List<AccountFact> answered = product.stream()
                     .filter(type -> type.isAssignableTo(Service.class)
-                            && type.getPackageName().equals(provider.getClass().getPackageName()))
+                            && List.of("", ".internal.service")
+                                    .contains(type.getPackageName()
+                                            .replace(provider.getClass().getPackageName(), "")))
                     .flatMap(type -> type.getMethods().stream())
                     .flatMap(method -> Stream.ofNullable(byCallback.get(method.getName())))
                     .toList();

@@ -29,17 +29,17 @@ class GridDivisionsTest {
     @Test
     void cardsReachTheMarketOnlyThroughTheirHost() {
         assertThat(usedBy("internal.card."))
-                .contains("internal.CardCredit")
+                .contains("internal.state.CardCredit")
                 .isSubsetOf(
-                        "internal.CardCredit",
-                        "internal.LinkedDebts",
-                        "internal.Owners",
-                        "internal.Unclaimed",
-                        "internal.UnclaimedItem",
+                        "internal.state.CardCredit",
+                        "internal.state.LinkedDebts",
+                        "internal.state.Owners",
+                        "internal.state.Unclaimed",
+                        "internal.state.UnclaimedItem",
                         "state.Actor");
         assertThat(usersOf("internal.card."))
-                .as("only the service's root package and the command line use them")
-                .allMatch(name -> name.matches("(cli\\.)?\\w+"));
+                .as("only the service's assembly, its methods, its recovery and the command line use them")
+                .allMatch(name -> name.matches("((cli|internal\\.(service|methods|recovery))\\.)?\\w+"));
     }
 
     @Test
@@ -47,7 +47,7 @@ class GridDivisionsTest {
         assertThat(usedBy("cli."))
                 .filteredOn(name -> !name.endsWith("Api"))
                 .as("beyond messages, it has the reader of job files and the bill's columns")
-                .isSubsetOf("job.JobSpec", "job.JobData", "internal.IdleFloor", "money.Focus");
+                .isSubsetOf("job.JobSpec", "job.JobData", "internal.state.IdleFloor", "money.Focus");
         assertThat(usersOf("cli.")).isEmpty();
     }
 
@@ -60,7 +60,7 @@ class GridDivisionsTest {
                         .flatMap(each -> each.getAccessesFromSelf().stream())
                         .map(access -> access.getTargetOwner().getName().replace(ROOT, "") + "#" + access.getName()))
                 .as("they use the interface Hours, and the classes that find machines and renew them")
-                .filteredOn(name -> name.matches("(market\\.|money\\.|internal\\.Lease(States|Money)).*"))
+                .filteredOn(name -> name.matches("(market\\.|money\\.|internal\\.\\w+\\.Lease(States|Money)).*"))
                 .allMatch(
                         name -> name.matches(
                                 "market\\.(\\w+Rentals|Renewals|Leases#require).*|money\\.(Accruals|UserBudgets#(<init>|require)|Escrow\\$Movement).*"));

@@ -46,8 +46,8 @@ class OneWriterRuleTest {
     void eachFieldOfStateOrMoneyHasOneWriter() {
         Map<String, Set<String>> writers = fieldWriters(new ClassFileImporter().importUrls(modules()));
         assertThat(writers)
-                .containsEntry("org.calx.grid.state.Lease.state", Set.of("org.calx.grid.internal.LeaseStates"))
-                .containsEntry("org.calx.grid.state.Lease.heldMicros", Set.of("org.calx.grid.internal.LeaseMoney"))
+                .containsEntry("org.calx.grid.state.Lease.state", Set.of("org.calx.grid.internal.leases.LeaseStates"))
+                .containsEntry("org.calx.grid.state.Lease.heldMicros", Set.of("org.calx.grid.internal.money.LeaseMoney"))
                 .containsKeys("org.calx.finance.credit.Facility.state", "org.calx.bridge.Transfer.micros");
         assertThat(shared(writers)).isEmpty();
     }

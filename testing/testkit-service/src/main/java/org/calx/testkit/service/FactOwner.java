@@ -5,7 +5,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Function;
-import org.calx.service.internal.Fact;
+import org.calx.service.internal.facts.Fact;
 import org.calx.service.method.ApiServer;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.method.internal.MethodToken;

@@ -3,7 +3,7 @@ package org.calx.maker.internal;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.calx.model.Currency;
-import org.calx.service.internal.house.HouseBook;
+import org.calx.risk.internal.house.HouseBook;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;

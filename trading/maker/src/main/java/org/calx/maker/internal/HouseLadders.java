@@ -7,7 +7,7 @@ import java.util.Map;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Quote;
 import org.calx.model.Side;
-import org.calx.service.internal.house.HouseBook;
+import org.calx.risk.internal.house.HouseBook;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;

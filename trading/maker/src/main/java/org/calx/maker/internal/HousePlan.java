@@ -13,7 +13,7 @@ import org.calx.model.Currency;
 import org.calx.model.InstrumentKind;
 import org.calx.model.Quote;
 import org.calx.model.Side;
-import org.calx.service.internal.house.HouseBook;
+import org.calx.risk.internal.house.HouseBook;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;

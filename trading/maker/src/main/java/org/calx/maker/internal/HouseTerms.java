@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
-import org.calx.service.internal.house.HouseLimits;
-import org.calx.service.internal.house.LargeOrders;
+import org.calx.risk.internal.house.HouseLimits;
+import org.calx.risk.internal.house.LargeOrders;
 
 /**
  * The terms of a venue's own market maker, from the file that the venue writes for it.

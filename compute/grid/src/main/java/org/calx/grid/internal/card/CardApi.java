@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Paging;
-import org.calx.grid.internal.CardCredit.LineKind;
+import org.calx.grid.internal.state.CardCredit.LineKind;
 import org.calx.service.method.Field;
 
 /** The parameters and results of the card methods. */

@@ -2,9 +2,9 @@ package org.calx.grid.internal.card;
 
 import java.time.Duration;
 import java.util.Map;
-import org.calx.grid.internal.CardCredit.LineKind;
 import org.calx.grid.internal.card.CardApi.CardPaymentState;
 import org.calx.grid.internal.card.CardPayment.Refund;
+import org.calx.grid.internal.state.CardCredit.LineKind;
 import org.calx.service.Secrets;
 
 /** Books the difference between what Stripe says of a payment and what is stored. Needs a transaction. */

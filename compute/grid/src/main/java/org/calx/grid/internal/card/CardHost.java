@@ -1,8 +1,8 @@
 package org.calx.grid.internal.card;
 
 import java.util.function.Supplier;
-import org.calx.grid.internal.CardCredit;
-import org.calx.grid.internal.Unclaimed;
+import org.calx.grid.internal.state.CardCredit;
+import org.calx.grid.internal.state.Unclaimed;
 import org.calx.grid.state.Actor;
 import org.calx.model.Currency;
 import org.calx.service.ServiceRuntime;

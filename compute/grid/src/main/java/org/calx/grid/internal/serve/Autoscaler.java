@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.calx.grid.internal.ServiceSpec.Scaling;
+import org.calx.grid.internal.state.ServiceSpec.Scaling;
 
 /** Derives a service's number of replicas from its requests of the last minute, as SkyServe's request-rate autoscaler does. */
 final class Autoscaler {

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.calx.grid.internal.ServiceSpec.Check;
 import org.calx.grid.internal.relay.Probe;
+import org.calx.grid.internal.state.ServiceSpec.Check;
 import org.calx.service.method.ApiJson;
 
 /** What the health checks of one attempt have found. It is only in memory, so a restart of the service gives each replica its full time. */

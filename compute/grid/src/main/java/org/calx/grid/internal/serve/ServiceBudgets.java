@@ -3,7 +3,7 @@ package org.calx.grid.internal.serve;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.calx.grid.internal.LeaseUse;
+import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.state.Amounts;

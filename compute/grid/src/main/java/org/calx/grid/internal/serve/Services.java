@@ -19,7 +19,7 @@ import org.calx.grid.api.internal.Serving.ServicePlan;
 import org.calx.grid.api.internal.Serving.ServiceState;
 import org.calx.grid.api.internal.Serving.ServiceView;
 import org.calx.grid.api.internal.Serving.StartService;
-import org.calx.grid.internal.ServiceSpec;
+import org.calx.grid.internal.state.ServiceSpec;
 import org.calx.grid.job.Batches;
 import org.calx.grid.job.ServiceSection;
 import org.calx.grid.job.TaskRunner;

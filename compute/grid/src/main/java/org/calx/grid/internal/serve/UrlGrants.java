@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.internal.Publishing.EndpointAccess;
 import org.calx.grid.api.internal.Publishing.SetEndpointAccess;
-import org.calx.grid.internal.UrlGrant;
+import org.calx.grid.internal.state.UrlGrant;
 import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Document;

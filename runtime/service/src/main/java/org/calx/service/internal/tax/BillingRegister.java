@@ -3,7 +3,7 @@ package org.calx.service.internal.tax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import org.calx.service.internal.TaxFacts;
+import org.calx.service.internal.facts.TaxFacts;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;

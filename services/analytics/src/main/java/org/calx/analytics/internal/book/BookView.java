@@ -16,7 +16,7 @@ import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.model.Currency;
 import org.calx.model.internal.CappedTerms;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.internal.Ageing;
+import org.calx.service.internal.curve.Ageing;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;

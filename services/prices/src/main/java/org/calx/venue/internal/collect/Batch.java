@@ -23,7 +23,7 @@ import org.calx.index.input.Observation;
 import org.calx.index.input.ObservationCsv;
 import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
-import org.calx.index.internal.OfferSources;
+import org.calx.index.internal.evidence.OfferSources;
 import org.calx.table.internal.Commodity;
 import org.calx.venue.internal.collect.Source.Prices;
 import tools.jackson.core.JacksonException;

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.calx.app.config.ConfigFile;
-import org.calx.index.internal.PowerSource;
+import org.calx.index.internal.power.PowerSource;
 import org.calx.model.ProductParameters;
 
 /**

@@ -3,7 +3,7 @@ package org.calx.venue.internal.fixing;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
-import org.calx.index.internal.PowerUnit;
+import org.calx.index.internal.power.PowerUnit;
 import org.calx.model.Fixing;
 import org.calx.model.ProductClass;
 import org.calx.view.FixingHistory;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.index.DecimalMicros;
-import org.calx.index.internal.PowerUnit;
+import org.calx.index.internal.power.PowerUnit;
 import org.calx.model.Currency;
 import org.calx.model.ProductSpec;
 import org.calx.table.internal.Commodity;

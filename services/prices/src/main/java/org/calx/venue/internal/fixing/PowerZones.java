@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.app.config.ConfigFile;
 import org.calx.app.config.PeakKeys;
-import org.calx.index.internal.PowerSource;
+import org.calx.index.internal.power.PowerSource;
 import org.calx.index.power.PowerZone;
 import org.calx.model.Currency;
 import org.calx.table.internal.CurrencyText;

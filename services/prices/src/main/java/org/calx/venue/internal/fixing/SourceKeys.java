@@ -11,9 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.app.config.ConfigFile;
-import org.calx.index.internal.PowerMarket;
-import org.calx.index.internal.PowerSource;
-import org.calx.index.internal.PowerUnit;
+import org.calx.index.internal.power.PowerMarket;
+import org.calx.index.internal.power.PowerSource;
+import org.calx.index.internal.power.PowerUnit;
 import org.calx.index.power.PowerPriceReader;
 
 /** The section {@code power-zones.CODE.source}. */

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Map;
 import java.util.Optional;
-import org.calx.index.internal.DayEvidence;
+import org.calx.index.internal.power.DayEvidence;
 import org.calx.index.venue.DueFixings;
 import org.calx.model.ProductClass;
 import org.calx.view.ProductView;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.GapKind;
 import org.calx.service.ServiceProvider;
-import org.calx.service.internal.Losses;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 import org.calx.venue.VenueFolder;

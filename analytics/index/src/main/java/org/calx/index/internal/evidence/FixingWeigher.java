@@ -1,0 +1,186 @@
+package org.calx.index.internal.evidence;
+
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.calx.index.DecimalMicros;
+import org.calx.index.check.SeriesFigure;
+import org.calx.index.input.Observation;
+import org.calx.index.input.SeriesKey;
+import org.calx.index.methodology.ComputeUnits;
+import org.calx.index.methodology.DayResult;
+import org.calx.index.methodology.Fixing;
+import org.calx.index.methodology.Methodology;
+import org.calx.table.internal.Commodity;
+import org.calx.table.internal.PeakHours;
+
+/** The last step of a run's day. It applies the {@link InputHierarchy} if the methodology has one, and writes the {@link FixingEvidence}. */
+public final class FixingWeigher implements AutoCloseable {
+    private final Methodology rules;
+    private final BufferedWriter file;
+
+    /** By each index that has had an on-demand price. */
+    private final Map<String, InputHierarchy> benchmarks = new HashMap<>();
+
+    /** The logarithm of each model's price over the composite's points, as of the day on which it joined. */
+    private final Map<String, Double> compositeBases = new HashMap<>();
+
+    private final Map<String, FixingEvidence> lastDoubted = new TreeMap<>();
+
+    private final Map<String, InputHierarchy> peaks = new HashMap<>();
+
+    /** Starts the file in a run's folder. */
+    public FixingWeigher(Methodology rules, Path folder) throws IOException {
+        this.rules = rules;
+        file = Files.newBufferedWriter(folder.resolve(FixingEvidence.FILE));
+        file.write(FixingEvidence.HEADER + "\n");
+    }
+
+    /** Adds the peak indices among these names, before the first day. They need a methodology in which rentals can take the weight. */
+    public void addPeaks(Set<String> indices) {
+        indices.stream()
+                .filter(index -> rules.prefersTrades() && Commodity.ofIndex(index) == Commodity.PEAK)
+                .forEach(index -> peaks.put(index, new InputHierarchy()));
+    }
+
+    /**
+     * The day's final result.
+     *
+     * @param figures the accepted observations of the day
+     * @param rentals those of the day, by index
+     */
+    public DayResult apply(DayResult day, List<SeriesFigure> figures, Map<String, List<RentalRow>> rentals)
+            throws IOException {
+        Map<String, List<SeriesFigure>> byIndex = byIndex(figures);
+        byIndex.keySet().forEach(index -> benchmarks.computeIfAbsent(index, _ -> new InputHierarchy()));
+        // A chain measures the benchmark configuration, so the prices that are adjusted to it are inputs too.
+        Map<String, LongSummaryStatistics> ranges = day.weights().stream()
+                .filter(_ -> !rules.prefersTrades())
+                .collect(Collectors.groupingBy(
+                        DayResult.Weight::index, Collectors.summarizingLong(DayResult.Weight::priceMicros)));
+        List<Fixing> fixings = new ArrayList<>();
+        for (Fixing fixing : day.fixings()) {
+            String index = fixing.index();
+            if (!benchmarks.containsKey(index)) {
+                fixings.add(fixing);
+                continue;
+            }
+            LongSummaryStatistics range = ranges.getOrDefault(index, new LongSummaryStatistics());
+            InputHierarchy.Weighed allHours = weigh(
+                    fixing, byIndex.getOrDefault(index, List.of()), rentals.getOrDefault(index, List.of()), range);
+            fixings.add(record(allHours, range));
+            String peak = Commodity.peakOf(index);
+            if (peaks.containsKey(peak)
+                    && PeakHours.USUAL
+                            .days()
+                            .contains(LocalDate.ofEpochDay(fixing.epochDay()).getDayOfWeek())) {
+                fixings.add(record(
+                        peaks.get(peak).weighPeak(peak, allHours, rentals.getOrDefault(peak, List.of())), range));
+            }
+        }
+        if (rules.prefersTrades()) {
+            List<Fixing> members = fixings.stream()
+                    .filter(one -> ComputeUnits.of(one.index())
+                            .filter(ComputeUnits::inComposite)
+                            .isPresent())
+                    .toList();
+            fixings.replaceAll(one -> one.status() == Fixing.Status.COMPOSITE ? composite(one, members) : one);
+        }
+        return new DayResult(fixings, day.weights(), day.changes(), day.estimate());
+    }
+
+    private static Map<String, List<SeriesFigure>> byIndex(List<SeriesFigure> figures) {
+        Map<String, List<SeriesFigure>> byIndex = new HashMap<>();
+        for (SeriesFigure figure : figures) {
+            SeriesKey key = figure.key();
+            if (key.term() == Observation.Term.ON_DEMAND) {
+                RentalRow.indices(key.model(), key.region(), key.currency())
+                        .forEach(index -> byIndex.computeIfAbsent(index, _ -> new ArrayList<>())
+                                .add(figure));
+            }
+        }
+        return byIndex;
+    }
+
+    private InputHierarchy.Weighed weigh(
+            Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals, LongSummaryStatistics range) {
+        InputHierarchy.Weighed result = rules.prefersTrades()
+                ? benchmarks.get(quoted.index()).weigh(quoted, figures, rentals)
+                : new InputHierarchy.Weighed(
+                        quoted,
+                        new FixingEvidence.Weights(
+                                0,
+                                0,
+                                quoted.status() == Fixing.Status.TRADES ? 1 : 0,
+                                quoted.status() == Fixing.Status.EXECUTABLE ? 1 : 0,
+                                0));
+        figures.forEach(figure -> range.accept(figure.priceMicros()));
+        if (!quoted.status().isObserved()) {
+            range.accept(quoted.valueMicros());
+        }
+        return result;
+    }
+
+    private Fixing record(InputHierarchy.Weighed result, LongSummaryStatistics range) throws IOException {
+        if (result.weights().tradedMicros() > 0) {
+            range.accept(result.weights().tradedMicros());
+        }
+        FixingEvidence row = new FixingEvidence(
+                LocalDate.ofEpochDay(result.fixing().epochDay()),
+                result.fixing().index(),
+                result.fixing().valueMicros(),
+                range.getMin(),
+                range.getMax(),
+                result.weights());
+        file.write(row.line() + "\n");
+        row.doubt().ifPresent(_ -> lastDoubted.put(row.index(), row));
+        return result.fixing();
+    }
+
+    /** The geometric mean of the members' changes since they joined, so that the composite depends on no path either. */
+    private Fixing composite(Fixing chained, List<Fixing> members) {
+        double logPoints = members.stream()
+                .filter(one -> compositeBases.containsKey(one.index()))
+                .mapToDouble(one -> StrictMath.log(one.valueMicros()) - compositeBases.get(one.index()))
+                .average()
+                .orElse(StrictMath.log(chained.valueMicros()));
+        members.forEach(one -> compositeBases.putIfAbsent(one.index(), StrictMath.log(one.valueMicros()) - logPoints));
+        double factor = StrictMath.exp(logPoints) / chained.valueMicros();
+        return new Fixing(
+                chained.epochDay(),
+                chained.index(),
+                Math.round(chained.valueMicros() * factor),
+                chained.contributors(),
+                Math.round(chained.lowMicros() * factor),
+                Math.round(chained.highMicros() * factor),
+                chained.status(),
+                chained.generated());
+    }
+
+    /** A sentence for each index that has left the range of its inputs, about the last such day. */
+    public List<String> warnings() {
+        return lastDoubted.values().stream()
+                .map(row -> "a venue would hold the fixing of %s for %s at %s: %s"
+                        .formatted(
+                                row.index(),
+                                row.date(),
+                                DecimalMicros.text(row.valueMicros()),
+                                row.doubt().orElseThrow()))
+                .toList();
+    }
+
+    @Override
+    public void close() throws IOException {
+        file.close();
+    }
+}

@@ -1,2 +1,0 @@
-/** Parts of the index. Internal: not a supported API. */
-package org.calx.index.internal;

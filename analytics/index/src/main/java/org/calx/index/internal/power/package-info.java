@@ -1,0 +1,2 @@
+/** What a file of power prices says besides its prices: market, unit and reasons for doubt. */
+package org.calx.index.internal.power;

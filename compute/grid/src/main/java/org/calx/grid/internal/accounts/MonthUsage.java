@@ -1,0 +1,92 @@
+package org.calx.grid.internal.accounts;
+
+import java.time.Instant;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.calx.grid.api.Hedging.ConversionState;
+import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Conversion;
+import org.calx.grid.state.Grid;
+import org.calx.service.account.Holdings.BilledUsage;
+import org.calx.service.internal.facts.AccountFacts.DeferredGain;
+
+/** What an account was billed this month. The gain of converted futures is spread over the hours that they became. */
+public record MonthUsage(Grid grid) {
+    private static final String CHARGES = """
+            SELECT model, SUM(unit_s), SUM(micros), all_in_micros, kind FROM charge LEFT JOIN traded_lease USING (lease)
+            WHERE account = ? AND booked_s >= ? GROUP BY model, all_in_micros, kind""";
+
+    private static final String CONVERSIONS = "SELECT id FROM conversion WHERE account = ? OR counterparty = ?";
+
+    private record Sum(long unitS, long costMicros, long deferredMicros) {
+        Sum plus(Sum other) {
+            return new Sum(unitS + other.unitS, costMicros + other.costMicros, deferredMicros + other.deferredMicros);
+        }
+    }
+
+    /** By model. Needs a transaction. */
+    public List<BilledUsage> of(int accountId) {
+        return sums(accountId).entrySet().stream()
+                .map(sum -> new BilledUsage(
+                        sum.getKey(),
+                        grid.settings.currency().name(),
+                        PaymentCause.hours(sum.getValue().unitS),
+                        Amounts.decimal(sum.getValue().costMicros)))
+                .toList();
+    }
+
+    /** By model. Needs a transaction. */
+    public List<DeferredGain> deferredGains(int accountId) {
+        return sums(accountId).entrySet().stream()
+                .map(sum -> new DeferredGain(
+                        sum.getKey(), grid.settings.currency().name(), Amounts.decimal(sum.getValue().deferredMicros)))
+                .toList();
+    }
+
+    private Map<String, Sum> sums(int accountId) {
+        YearMonth month = monthOf(grid.nowS());
+        Map<String, Sum> sums = new TreeMap<>();
+        grid.sql()
+                .query(
+                        CHARGES,
+                        row -> {
+                            long unitS = row.getLong(2);
+                            long micros = row.getLong(3);
+                            long gainMicros = row.getObject(4) == null || unitS == 0
+                                    ? 0
+                                    : micros - ContractValue.valueMicros(row.getLong(4), unitS);
+                            return Map.entry(row.getString(1), new Sum(unitS, micros, -gainMicros));
+                        },
+                        accountId,
+                        month.atDay(1).atStartOfDay().toEpochSecond(ZoneOffset.UTC))
+                .forEach(charges -> sums.merge(charges.getKey(), charges.getValue(), Sum::plus));
+        for (long id : grid.sql().query(CONVERSIONS, row -> row.getLong(1), accountId, accountId)) {
+            Conversion conversion = grid.conversions.find(id).orElseThrow();
+            if (conversion.state == ConversionState.DONE
+                    && conversion.buyer == accountId
+                    && conversion.buyerHedgeMicros != null
+                    && month.equals(monthOf((conversion.startS + conversion.endS) / 2))) {
+                sums.merge(
+                        grid.leases.find(conversion.leaseId).orElseThrow().model,
+                        new Sum(0, 0, gainMicros(conversion)),
+                        Sum::plus);
+            }
+        }
+        return sums;
+    }
+
+    private static long gainMicros(Conversion conversion) {
+        long hours =
+                conversion.lotHours == 0 ? (conversion.endS - conversion.startS) / Amounts.HOUR_S : conversion.lotHours;
+        return (conversion.indexMicros - conversion.buyerHedgeMicros) * conversion.lots * hours;
+    }
+
+    private static YearMonth monthOf(long timeS) {
+        return YearMonth.from(Instant.ofEpochSecond(timeS).atOffset(ZoneOffset.UTC));
+    }
+}

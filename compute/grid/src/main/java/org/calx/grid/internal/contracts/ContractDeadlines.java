@@ -1,0 +1,41 @@
+package org.calx.grid.internal.contracts;
+
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.FirmContract.Party;
+import org.calx.grid.state.Grid;
+
+/** Stops a party's deadlines while the venue has restricted or frozen its account. */
+public record ContractDeadlines(Grid grid) {
+    /** Moves them by the time since the last call. Call it before any of them is enforced. */
+    public void postpone(FirmContract contract) {
+        for (ContractSide side : ContractSide.values()) {
+            Party party = contract.party(side);
+            boolean isBuyer = side == ContractSide.BUYER;
+            if (party.pausedS != 0) {
+                long elapsedS = grid.nowS() - party.pausedS;
+                grid.changed(contract);
+                party.callDueS = later(party.callDueS, elapsedS);
+                contract.paymentDueS = later(contract.paymentDueS, isBuyer ? elapsedS : 0);
+                contract.cureDueS = later(contract.cureDueS, isBuyer ? 0 : elapsedS);
+                party.pausedS = 0;
+            }
+            boolean hasDeadline = party.callDueS != 0 || (isBuyer ? contract.paymentDueS : contract.cureDueS) != 0;
+            if (hasDeadline && isExcused(party.accountId)) {
+                grid.changed(contract);
+                party.pausedS = grid.nowS();
+            }
+        }
+    }
+
+    private static long later(long dueS, long elapsedS) {
+        return dueS == 0 ? 0 : dueS + elapsedS;
+    }
+
+    /** An account that is in default at the exchange could not pay without the restriction either. */
+    private boolean isExcused(int accountId) {
+        var venue = grid.runtime.venue();
+        return !grid.isActive(accountId)
+                && venue.accounts().find(accountId).filter(venue::isInDefault).isEmpty();
+    }
+}

@@ -1,0 +1,81 @@
+package org.calx.grid.internal.facts;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.calx.grid.internal.state.Draw;
+import org.calx.grid.state.Digests;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Placement;
+import org.calx.service.internal.facts.ComputeFacts.Condition;
+import org.calx.service.internal.facts.ComputeFacts.Machine;
+import org.calx.service.internal.facts.ComputeFacts.MachineList;
+import org.calx.service.internal.facts.ComputeFacts.MachineQuery;
+import org.calx.service.internal.facts.ComputeFacts.NodeOwner;
+import org.calx.service.internal.facts.SharedFacts;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.ServiceApi;
+
+/** The finance service's call: it learns the state of the machines, and names the owners of those whose titles have changed hands. */
+public record TitleSync(Grid grid) {
+    public void declare(ServiceApi api) {
+        SharedFacts.MACHINES.serve(api, query -> grid.transact(() -> answer(query)));
+    }
+
+    private MachineList answer(MachineQuery question) {
+        question.owners().ifPresent(this::setOwners);
+        List<Machine> machines = grid.nodes.open().stream()
+                .filter(node -> !node.spec.uuids().isEmpty())
+                .map(this::machine)
+                .toList();
+        String digest = Digests.hex(ApiJson.MAPPER.writeValueAsString(machines));
+        return new MachineList(digest, Optional.of(machines).filter(_ -> !digest.equals(question.digest())));
+    }
+
+    private Machine machine(Node node) {
+        Condition graded = node.gradeExpiresS() > grid.realS() && !node.proofs.hasLapsed(grid.realS())
+                ? Condition.WORKING
+                : Condition.UNGRADED;
+        return new Machine(
+                node.id,
+                node.accountId,
+                node.spec.model(),
+                node.cluster.simulated,
+                node.isDown() ? Condition.DOWN : graded,
+                node.spec.grade().gradeClass().name(),
+                node.spec.grade().measuredS() + node.gradeShiftS,
+                node.gradeExpiresS(),
+                node.spec.uuids(),
+                Optional.of(node.proofs.attested(grid.realS())));
+    }
+
+    private void setOwners(List<NodeOwner> owners) {
+        Map<Long, NodeOwner> byNode = new HashMap<>();
+        owners.forEach(owner -> byNode.put(owner.nodeId(), owner));
+        for (Node node : List.copyOf(grid.nodes.open())) {
+            NodeOwner owner = byNode.getOrDefault(node.id, new NodeOwner(node.id, 0, false));
+            if (node.ownerId != owner.account() || node.mixedOwners != owner.mixed()) {
+                grid.changed(node).ownerId = owner.account();
+                node.mixedOwners = owner.mixed();
+                node.reclaimed = false;
+                List.copyOf(node.bookings).forEach(this::redirect);
+            }
+        }
+    }
+
+    /** A lease keeps its node and price. Its time until now stays the former owner's. */
+    private void redirect(Placement old) {
+        long fromS = Math.max(grid.nowS(), old.fromS);
+        if (old.payee != old.node.payee() && fromS < old.toS) {
+            Placement rest = Placement.on(old.node, old.units, fromS, old.toS);
+            rest.costMicros = old.costMicros;
+            rest.draws = Draw.after(old.draws, fromS);
+            old.draws = Draw.before(old.draws, fromS);
+            old.cut(fromS, grid.nowS());
+            grid.changed(old.lease).placements.add(rest);
+            grid.book(old.lease, rest);
+        }
+    }
+}

@@ -1,0 +1,250 @@
+package org.calx.grid.internal.lost;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Instant;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.internal.state.Owners;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Usage;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Timeline;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.LostNote;
+import org.calx.service.internal.recovery.OpenItems;
+
+/** Notes the terms of rentals in the log, and keeps an open item for each {@link LostLease}. Needs a transaction. */
+public record LostLeases(Grid grid) {
+    static final String KIND = "usage";
+
+    /** Lease, cluster, hold, price's start, price, and then the {@link LostLease.Terms}. */
+    private static final String RENT_NOTE = "rent";
+
+    /** Lease, amount. */
+    private static final String FEE_NOTE = "release_fee";
+
+    /** Lease, and the time from which other hours pay for it. */
+    private static final String DRAW_NOTE = "draw";
+
+    /** An agent can invent leases. */
+    private static final int MAX_OPEN_PER_CLUSTER = 1_000;
+
+    /** Bounds the size of an item. */
+    private static final int MAX_STEPS = 4_000;
+
+    /** An agent that has been connected for this long has sent what it has. */
+    private static final long RESEND_S = 30;
+
+    /** Takes the notes that the store has lost. Call it when the service is created. */
+    public void declare() {
+        grid.runtime.recovery().onLostNote(RENT_NOTE, (_, note) -> onRent(note));
+        grid.runtime.recovery().onLostNote(DRAW_NOTE, (_, note) -> Optional.ofNullable(grid.leases.get(note.number(1)))
+                .ifPresent(lease -> lease.use.lostEndS = Math.min(lease.use.lostEndS, note.number(2))));
+        grid.runtime.recovery().onLostNote(FEE_NOTE, (_, note) -> find(note.number(1))
+                .ifPresent(lost -> {
+                    lost.feeMicros += note.number(2);
+                    report(lost);
+                }));
+    }
+
+    /** Logs the terms for which rent has just been held. */
+    public void noteRent(Lease lease, long heldMicros) {
+        if (heldMicros > 0 && isPlainRental(lease)) {
+            int payee = lease.placements.isEmpty() ? lease.seller : lease.placements.getFirst().payee;
+            grid.runtime
+                    .recovery()
+                    .note(
+                            grid.sql(),
+                            RENT_NOTE,
+                            lease.id,
+                            lease.clusterId,
+                            heldMicros,
+                            lease.pricesMicros.lastKey(),
+                            lease.priceMicros(),
+                            lease.accountId,
+                            payee,
+                            lease.units,
+                            Math.max(lease.endS, lease.pendingEndS),
+                            lease.tier.name(),
+                            lease.grade.name(),
+                            lease.model);
+        }
+    }
+
+    /** Logs a release fee, which would otherwise pass for paid hours. */
+    public void noteFee(Lease lease, long micros) {
+        if (micros > 0 && isPlainRental(lease)) {
+            grid.runtime.recovery().note(grid.sql(), FEE_NOTE, lease.id, micros);
+        }
+    }
+
+    /** Logs that other hours pay for a workload from a time on, so that a recovery does not bill both. */
+    public void noteDraw(Lease lease, long fromS) {
+        grid.runtime.recovery().note(grid.sql(), DRAW_NOTE, lease.id, fromS);
+    }
+
+    /** Whether all of its usage is paid to one account at the buyer's price. */
+    private static boolean isPlainRental(Lease lease) {
+        return (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.JOB)
+                && lease.contractId == 0
+                && lease.grade != null
+                && lease.placements.stream()
+                        .allMatch(each -> each.draws.isEmpty()
+                                && each.costMicros == null
+                                && each.payee == lease.placements.getFirst().payee);
+    }
+
+    private void onRent(LostNote note) {
+        long id = note.number(1);
+        if (grid.leases.find(id).isPresent()) {
+            Optional.ofNullable(grid.leases.get(id)).ifPresent(lease -> onExtension(lease, note));
+            return;
+        }
+        LostLease lost = find(id).orElseGet(() -> create(id, note.number(2)));
+        lost.holdsMicros.add(note.number(3));
+        lost.pricesMicros.put(note.number(4), note.number(5));
+        lost.terms = new LostLease.Terms(
+                note.id(6),
+                note.id(7),
+                note.id(8),
+                Math.min(note.number(9), grid.nowS()),
+                Tier.valueOf(note.word(10)),
+                GradeClass.valueOf(note.word(11)),
+                note.rest(12));
+        report(lost);
+    }
+
+    private void onExtension(Lease lease, LostNote note) {
+        LeaseUse use = lease.use;
+        long endS = Math.max(lease.endS, use.lostEndS);
+        if (note.number(4) > endS) {
+            // It had lapsed in an outage, whose time is free.
+            use.lostPricesMicros.put(endS, 0L);
+        }
+        use.lostPricesMicros.put(note.number(4), note.number(5));
+        use.lostEndS = Math.min(note.number(9), grid.nowS());
+    }
+
+    /** Takes what a signed report says of a lease that the store lacks. It does nothing in a store that has never lost data. */
+    public void onUsage(Cluster cluster, long leaseId, Usage.Report report) {
+        Optional<LostLease> found = find(leaseId)
+                .filter(lost -> lost.clusterId == cluster.id)
+                .or(() -> read(clusterKey(cluster.id) + leaseId));
+        if (found.isEmpty() && !mayList(cluster)) {
+            return;
+        }
+        LostLease lost = found.orElseGet(() -> create(leaseId, cluster.id));
+        for (Usage.Interval each : report.intervals()) {
+            if (each.leaseId() == leaseId
+                    && lost.usage.values().stream()
+                                    .mapToInt(node -> node.steps.size() + 1)
+                                    .sum()
+                            < MAX_STEPS) {
+                lost.usage
+                        .computeIfAbsent(each.node(), _ -> new Timeline())
+                        .set(each.fromS(), Math.min(each.toS(), grid.nowS()), each.units());
+            }
+        }
+        lost.isReported = report.intervals().size() < Usage.MAX_ITEMS_PER_CALL;
+        if (found.isPresent() || !lost.delivered().steps.isEmpty()) {
+            report(lost);
+        }
+    }
+
+    boolean mayList(Cluster cluster) {
+        return Owners.hasLoss(grid.sql())
+                && grid.providers.isAdmitted(cluster)
+                && items().countOpen(KIND, clusterKey(cluster.id)) < MAX_OPEN_PER_CLUSTER;
+    }
+
+    /** A lost lease whose terms the log has, while its item is open. */
+    public Optional<LostLease> find(long leaseId) {
+        return read(name(leaseId));
+    }
+
+    /** Whether its agent may still report hours of it. */
+    public boolean awaitsUsage(LostLease lost) {
+        Cluster cluster = grid.clusters.get(lost.clusterId);
+        if (lost.heardS == 0
+                && cluster != null
+                && cluster.nodes.values().stream().anyMatch(node -> node.health != null)) {
+            lost.heardS = grid.realS();
+            report(lost);
+        }
+        return !lost.isReported
+                && cluster != null
+                && lost.pricesMicros.firstKey() < lost.terms.endS()
+                && grid.realS() < lost.foundS + grid.settings.reportDeadlineS()
+                && (lost.heardS == 0 || grid.realS() < lost.heardS + RESEND_S);
+    }
+
+    /** Ends the item of a lease that {@link #find} has returned. */
+    public void close(LostLease lost, String outcome) {
+        items().close(items().find(KIND, name(lost.id)).orElseThrow(), outcome);
+    }
+
+    private LostLease create(long leaseId, long clusterId) {
+        LostLease lost = new LostLease();
+        lost.id = leaseId;
+        lost.clusterId = clusterId;
+        lost.foundS = grid.realS();
+        return lost;
+    }
+
+    private Optional<LostLease> read(String key) {
+        return items().find(KIND, key).map(item -> item.difference.dataAs(LostLease.class));
+    }
+
+    private void report(LostLease lost) {
+        Timeline delivered = lost.delivered();
+        String reported = "cluster " + lost.clusterId + " reports "
+                + (delivered.steps.isEmpty()
+                        ? "no usage so far"
+                        : "%s unit-hours from %s to %s"
+                                .formatted(
+                                        BigDecimal.valueOf(delivered.sum(0, Long.MAX_VALUE))
+                                                .divide(BigDecimal.valueOf(Amounts.HOUR_S), 2, RoundingMode.HALF_UP),
+                                        Instant.ofEpochSecond(delivered.steps.firstKey()),
+                                        Instant.ofEpochSecond(delivered.steps.lastKey())));
+        LostLease.Terms terms = lost.terms;
+        Difference difference = terms == null
+                ? Difference.of(
+                                KIND,
+                                name(lost.id),
+                                reported + "; its buyer and price are unknown, so settle it with the provider",
+                                grid.cluster(lost.clusterId).accountId)
+                        .withKey(clusterKey(lost.clusterId) + lost.id)
+                        .withRemedies(null, "the venue does not pay these hours")
+                : Difference.of(
+                        KIND,
+                        name(lost.id),
+                        "account %d rented %d %s at %s, and %s; book the lease's payments, and settle it by hand if this item stays"
+                                .formatted(
+                                        terms.buyer(),
+                                        terms.units(),
+                                        terms.model(),
+                                        Amounts.decimal(
+                                                lost.pricesMicros.lastEntry().getValue()),
+                                        reported),
+                        terms.buyer(),
+                        terms.payee());
+        items().reportOnce(difference.withData(lost));
+    }
+
+    private static String name(long leaseId) {
+        return "lease " + leaseId;
+    }
+
+    static String clusterKey(long clusterId) {
+        return "cluster " + clusterId + " lease ";
+    }
+
+    private OpenItems items() {
+        return new OpenItems(grid.sql());
+    }
+}

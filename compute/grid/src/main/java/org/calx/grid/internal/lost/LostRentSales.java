@@ -1,0 +1,45 @@
+package org.calx.grid.internal.lost;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Grid;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.LostNote;
+
+/**
+ * Finds the rent that investors have collected under sales which the store has lost. Unless the finance service reports such a sale
+ * again, that rent belongs to the provider. Needs a transaction.
+ */
+public record LostRentSales(Grid grid) {
+    /** Seller, sale, investor, amount, and who would have been paid without the sale. */
+    private static final String NOTE = "sold_rent";
+
+    private record Receipt(int investorId, long micros) {}
+
+    /** Logs that an investor is paid in a payee's place. */
+    public void note(int sellerId, long saleId, int investorId, long micros, int payeeId) {
+        grid.runtime.recovery().note(grid.sql(), NOTE, sellerId, saleId, investorId, micros, payeeId);
+    }
+
+    /** Turns each payment for a sale that the store lacks into one to the provider. */
+    public UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
+        Map<Receipt, Integer> payees = new HashMap<>();
+        notes.stream()
+                .filter(note -> NOTE.equals(note.word(0)) && isLost(note.id(1), note.number(2)))
+                .forEach(note -> payees.put(new Receipt(note.id(3), note.number(4)), note.id(5)));
+        return cash -> new CashCommand(
+                cash.accountId(),
+                payees.getOrDefault(new Receipt(cash.toAccountId(), cash.micros()), cash.toAccountId()),
+                cash.currency(),
+                cash.micros(),
+                cash.reference());
+    }
+
+    private boolean isLost(int sellerId, long saleId) {
+        Account seller = grid.accounts.get(sellerId);
+        return seller == null || !seller.soldRents.containsKey(saleId);
+    }
+}

@@ -1,0 +1,170 @@
+package org.calx.grid.internal.methods;
+
+import static org.calx.grid.api.GridErrors.LIMIT_REACHED;
+import static org.calx.grid.api.GridErrors.NOT_FOUND;
+import static org.calx.grid.api.GridErrors.NO_CAPACITY;
+import static org.calx.grid.api.GridErrors.OVER_BUDGET;
+import static org.calx.grid.api.GridErrors.WRONG_STATE;
+import static org.calx.grid.internal.methods.Examples.PRICE;
+import static org.calx.grid.internal.methods.Examples.TOTAL;
+import static org.calx.service.ServiceMethods.command;
+import static org.calx.service.ServiceMethods.query;
+import static org.calx.service.method.Access.READ;
+import static org.calx.service.method.Access.RENT;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renewing.Costs;
+import org.calx.grid.api.Renewing.LeaseCost;
+import org.calx.grid.api.Renewing.PlanRenewal;
+import org.calx.grid.api.Renewing.RenewalAllowance;
+import org.calx.grid.api.Renewing.RenewalPlan;
+import org.calx.grid.api.Renewing.RenewalTerms;
+import org.calx.grid.api.Renewing.SetRenewal;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Quote;
+import org.calx.grid.api.Tasks.Task;
+import org.calx.grid.api.Tasks.TaskPlan;
+import org.calx.grid.api.internal.AcceptPrice;
+import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.internal.service.GridService;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.views.WholePrices;
+import org.calx.grid.job.JobQueue;
+import org.calx.grid.job.JobSpec;
+import org.calx.grid.market.Renewals;
+import org.calx.grid.money.Accruals;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.service.ServiceMethods;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.NoParams;
+
+/** The methods of leases that renew, and of costs so far. */
+record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
+    private static final int MAX_LISTED = 1_000;
+    private static final RenewalTerms TERMS = new RenewalTerms(PRICE, TOTAL, new BigDecimal("12.0"));
+    private static final LeaseCost COST =
+            new LeaseCost(17, new BigDecimal("20.00"), new BigDecimal("120.00"), Optional.of(TERMS), Optional.empty());
+
+    void declare() {
+        Task task = new Task(
+                "resources: {model: H100, gpus: 8}\ncommand: python train.py",
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        methods.stored(
+                query(
+                                "plan_renewal",
+                                READ,
+                                "Returns the terms on which a job file's lease can renew.",
+                                new PlanRenewal(task, Optional.of(TOTAL)),
+                                new Quoted.RenewalPlan(
+                                        new RenewalPlan(Optional.of(TERMS)),
+                                        Optional.of(Quoted.NOTICE_DAYS),
+                                        Optional.empty()))
+                        .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
+                (caller, request) -> plan(caller.accountId(), request));
+        methods.stored(
+                command(
+                                "set_renewal",
+                                RENT,
+                                "Lets a lease renew by the hour while it has a job, within a budget.",
+                                new SetRenewal(17, TOTAL),
+                                COST)
+                        .errors(NOT_FOUND, WRONG_STATE, OVER_BUDGET),
+                (caller, request) -> {
+                    Lease lease = service.grid.leases.owned(caller.accountId(), request.leaseId());
+                    service.renewals.enable(lease, Optional.of(Amounts.micros("budget", request.budget())));
+                    return cost(lease);
+                });
+        declareAcceptPrice();
+        methods.stored(
+                query(
+                        "get_renewal_allowance",
+                        READ,
+                        "Returns the allowance that the account's renewals, contracts and waiting jobs need.",
+                        new NoParams(),
+                        new RenewalAllowance(TOTAL)),
+                (caller, _) ->
+                        new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
+                                        + service.services.allowanceMicros(caller.accountId())
+                                        + service.conversions.allowanceMicros(caller.accountId())
+                                        + ContractValue.allowanceMicros(service.grid, caller.accountId()))
+                                .add(JobQueue.maxTotal(service.grid, caller.accountId()))));
+        methods.stored(
+                query(
+                        "get_costs",
+                        READ,
+                        "Returns what the account's open leases have cost so far, billed or not.",
+                        new NoParams(),
+                        new Costs(COST.accrued(), List.of(COST))),
+                (caller, _) -> costs(service.grid.accounts.get(caller.accountId())));
+    }
+
+    private void declareAcceptPrice() {
+        methods.stored(
+                command(
+                                "accept_price",
+                                RENT,
+                                "Sets the price up to which a lease renews once its own is no longer fixed.",
+                                new AcceptPrice(17, PRICE),
+                                COST)
+                        .errors(NOT_FOUND, WRONG_STATE, OVER_BUDGET),
+                (caller, request) -> {
+                    Lease lease = service.grid.leases.owned(caller.accountId(), request.leaseId());
+                    service.renewals.acceptPrice(lease, Amounts.micros("max_price", request.maxPrice()));
+                    return cost(lease);
+                });
+    }
+
+    private Quoted.RenewalPlan plan(int accountId, PlanRenewal request) {
+        TaskPlan plan = service.tasks.plan(accountId, request.task());
+        Optional<RenewalTerms> terms = terms(plan, request);
+        return new Quoted.RenewalPlan(
+                new RenewalPlan(terms),
+                Optional.of(Quoted.NOTICE_DAYS),
+                terms.map(found -> Purchase.of(plan.quote().orElseThrow(), found))
+                        .map(new WholePrices(service.grid, accountId)::of));
+    }
+
+    private Optional<RenewalTerms> terms(TaskPlan plan, PlanRenewal request) {
+        Task task = request.task();
+        if (plan.quote().isEmpty() && request.budget().isPresent()) {
+            throw ApiException.invalid(
+                    "budget", "is for a job that rents its machines; for a lease, use calx lease renew");
+        }
+        if (plan.quote().isEmpty()
+                || request.budget().isEmpty() && (task.hours().isPresent() || JobSpec.statesHours(task.file()))) {
+            return Optional.empty();
+        }
+        Quote quote = plan.quote().get();
+        Demand demand = plan.demand().orElseThrow();
+        long priceMicros = service.renewals.priceMicros(quote, demand);
+        return Optional.of(Renewals.terms(
+                quote, demand.gpus(), priceMicros, request.budget().map(budget -> Amounts.micros("budget", budget))));
+    }
+
+    /** @param account null if it has never rented */
+    private static Costs costs(Account account) {
+        List<Lease> leases =
+                account == null ? List.of() : List.copyOf(account.leases).reversed();
+        return new Costs(
+                Amounts.decimal(leases.stream().mapToLong(Accruals::micros).sum()),
+                leases.stream().limit(MAX_LISTED).map(RenewalMethods::cost).toList());
+    }
+
+    private static LeaseCost cost(Lease lease) {
+        return new LeaseCost(
+                lease.id,
+                Amounts.decimal(lease.billedMicros),
+                Amounts.decimal(Accruals.micros(lease)),
+                Renewals.terms(lease),
+                Renewals.warning(lease));
+    }
+}

@@ -1,0 +1,179 @@
+package org.calx.grid.internal.money;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.service.internal.tax.BillingDetails;
+import org.calx.service.internal.tax.BillingRegister;
+import org.calx.service.internal.tax.PaperSeries;
+import org.calx.service.internal.tax.TaxEntry;
+import org.calx.service.internal.tax.TaxEntry.Heading;
+import org.calx.service.internal.tax.TaxEntry.Posting;
+import org.calx.service.internal.tax.TaxLedger;
+import org.calx.service.internal.tax.TaxRules;
+import org.calx.service.internal.tax.TaxRules.Role;
+import org.calx.service.internal.tax.TaxTerms;
+
+/**
+ * Books the payments of one charge with their tax: on the buyer's invoice and, as principal, on the provider's self-billed invoice.
+ * Every price includes its tax, so the buyer's payment never depends on this.
+ */
+public final class Sale {
+    private final Grid grid;
+    private final TaxRules rules;
+    private final TaxLedger ledger;
+    private final Subject subject;
+    private long unlistedUnitS;
+    private long taxMicros;
+    private long maxBps;
+
+    /**
+     * What is sold.
+     *
+     * @param contractId the lease or contract that the provider agreed to
+     * @param unit of the quantity; empty for none
+     * @param suppliedS the time whose rate applies
+     * @param billedS the time whose month it belongs to
+     */
+    public record Subject(
+            PaperSeries series, long contractId, String item, String unit, long suppliedS, long billedS) {}
+
+    /**
+     * How a payment is taxed.
+     *
+     * @param role empty if the venue has declared none, or nothing is supplied
+     */
+    private record Terms(Optional<Role> role, TaxTerms sale, TaxTerms purchase) {}
+
+    private record Part(Terms terms, long micros) {}
+
+    /** Begins a charge for this many GPU-seconds, core-seconds or GB-seconds. */
+    public Sale(Grid grid, Subject subject, long unitS) {
+        this.grid = grid;
+        this.subject = subject;
+        rules = grid.taxRules;
+        ledger = new TaxLedger(grid.sql());
+        unlistedUnitS = unitS;
+    }
+
+    /** Begins a payment that is on no bill. Only a venue with a role invoices it. */
+    public static Sale offBill(Grid grid, Lease lease, String item, long suppliedS) {
+        return new Sale(grid, new Subject(PaperSeries.OTHER, lease.contract(), item, "", suppliedS, grid.nowS()), 0);
+    }
+
+    /** The tax in the payments so far. */
+    public long taxMicros() {
+        return taxMicros;
+    }
+
+    /** Their highest rate, in hundredths of a percent. */
+    public long maxBps() {
+        return maxBps;
+    }
+
+    /** Books an amount for which nothing is supplied, such as a credit. */
+    public void addWithoutSupply(int payer, long micros) {
+        book(payer, payer, new Terms(Optional.empty(), rules.noSupply(subject.suppliedS), TaxTerms.NONE), micros, 0);
+    }
+
+    /**
+     * Books a payment. {@link ProviderTax} then has what the venue must keep back of it.
+     *
+     * @param micros negative for a refund, which takes the terms of what it refunds
+     */
+    public void add(int payer, int payee, long micros, long commissionMicros) {
+        if (payer == payee) {
+            addWithoutSupply(payer, micros);
+            return;
+        }
+        long leftMicros = micros;
+        for (Part sold : micros < 0 ? refundable(payer, payee) : List.<Part>of()) {
+            long partMicros = Math.max(leftMicros, -sold.micros);
+            book(payer, payee, sold.terms, partMicros, 0);
+            leftMicros -= partMicros;
+        }
+        BillingRegister register = new BillingRegister(grid.sql());
+        Optional<BillingDetails> provider = rules.role().flatMap(_ -> register.of(payee));
+        Terms terms = new Terms(
+                rules.role(),
+                rules.rent(provider, rules.role().flatMap(_ -> register.of(payer)), subject.suppliedS),
+                rules.is(Role.PRINCIPAL) ? rules.purchase(provider, subject.suppliedS) : TaxTerms.NONE);
+        // What is left of a refund was sold before the venue had its role, so nothing was kept back.
+        book(
+                payer,
+                payee,
+                micros < 0 ? new Terms(Optional.empty(), rules.flat(subject.suppliedS), TaxTerms.NONE) : terms,
+                leftMicros,
+                commissionMicros);
+    }
+
+    /** First what was sold at the time of the supply, then what was sold later, and then the rest. */
+    private List<Part> refundable(int payer, int payee) {
+        String deal = " FROM taxed_sale WHERE contract = ? AND payer = ? AND payee = ?";
+        long fromS = grid.sql()
+                .number(
+                        "SELECT MAX(from_s)" + deal + " AND from_s <= ?",
+                        subject.contractId,
+                        payer,
+                        payee,
+                        subject.suppliedS);
+        return grid.sql()
+                .query(
+                        "SELECT role, terms, purchase_terms, micros" + deal
+                                + " AND micros > 0 ORDER BY from_s < ?, from_s, terms",
+                        row -> new Part(
+                                new Terms(
+                                        Optional.of(row.getString(1))
+                                                .filter(name -> !name.isEmpty())
+                                                .map(Role::valueOf),
+                                        TaxTerms.decode(row.getString(2)),
+                                        TaxTerms.decode(row.getString(3))),
+                                row.getLong(4)),
+                        subject.contractId,
+                        payer,
+                        payee,
+                        fromS);
+    }
+
+    private void book(int payer, int payee, Terms terms, long micros, long commissionMicros) {
+        if (micros == 0 || subject.series == PaperSeries.OTHER && terms.role.isEmpty()) {
+            return;
+        }
+        Posting posting = terms.role
+                .map(role -> role == Role.AGENT ? Posting.NONE : Posting.SALE)
+                .orElse(terms.sale.bps() == 0 ? Posting.NONE : Posting.UNCOVERED);
+        int supplierId = terms.role.equals(Optional.of(Role.AGENT)) ? payee : 0;
+        taxMicros += enter(
+                new Heading(payer, subject.series, grid.settings.currency(), supplierId, terms.sale, posting), micros);
+        maxBps = Math.max(maxBps, terms.sale.bps());
+        if (posting == Posting.SALE) {
+            long keptMicros = terms.sale.excessOver(terms.purchase, micros - commissionMicros);
+            enter(
+                    new Heading(
+                            payee, PaperSeries.SELFBILL, grid.settings.currency(), 0, terms.purchase, Posting.PURCHASE),
+                    micros - commissionMicros - keptMicros);
+            new ProviderTax(grid).onSale(payee, commissionMicros, keptMicros);
+        }
+        unlistedUnitS = 0;
+        if (payer != payee) {
+            grid.sql()
+                    .update(
+                            "INSERT INTO taxed_sale VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (contract, payer, payee, role, terms, purchase_terms)"
+                                    + " DO UPDATE SET micros = taxed_sale.micros + excluded.micros",
+                            subject.contractId,
+                            payer,
+                            payee,
+                            terms.role.map(Role::name).orElse(""),
+                            terms.sale.encode(),
+                            terms.purchase.encode(),
+                            subject.suppliedS,
+                            micros);
+        }
+    }
+
+    private long enter(Heading heading, long micros) {
+        return ledger.add(
+                new TaxEntry(heading, subject.item, subject.unit, unlistedUnitS, micros), rules.date(subject.billedS));
+    }
+}

@@ -1,0 +1,191 @@
+package org.calx.grid.internal.providers;
+
+import static org.calx.grid.internal.state.OfferCalendar.ALL_NODES;
+import static org.calx.grid.internal.state.OfferCalendar.UNLISTED_S;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.market.InstanceRentals;
+import org.calx.grid.money.Accruals;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.internal.Availability.ClusterOffer;
+import org.calx.grid.protocol.internal.Availability.Listing;
+import org.calx.grid.protocol.internal.Availability.MaintenanceView;
+import org.calx.grid.protocol.internal.Availability.NodeOffer;
+import org.calx.grid.protocol.internal.Availability.OfferTerms;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Texts;
+import org.calx.service.method.ApiException;
+
+/** Sets and shows whether machines are listed, and until when. */
+public record Listings(Grid grid) {
+    /** A time beyond this is one in milliseconds. */
+    private static final long MAX_END_S = Instant.parse("2200-01-01T00:00:00Z").getEpochSecond();
+
+    public void set(Cluster cluster, OfferTerms terms) {
+        String node = nodeName(cluster, terms.node());
+        if (terms.endS().isPresent() && !terms.listed()) {
+            throw ApiException.invalid("terms.end_s", "needs listed to be true");
+        }
+        if (terms.endS().filter(endS -> endS <= grid.nowS() || endS > MAX_END_S).isPresent()) {
+            throw ApiException.invalid("terms.end_s", "must be a future time in seconds; unlist to stop at once");
+        }
+        grid.changed(cluster)
+                .calendar
+                .endsS
+                .keySet()
+                .removeIf(name -> !name.isEmpty() && !cluster.nodes.containsKey(name));
+        cluster.calendar.endsS.remove(node);
+        (terms.listed() ? terms.endS() : Optional.of(UNLISTED_S))
+                .ifPresent(endS -> cluster.calendar.endsS.put(node, endS));
+        // Waiting bids look again when a node changes.
+        cluster.nodes.values().stream().findFirst().ifPresent(grid::changed);
+    }
+
+    /**
+     * The key of a node, or of all, in the cluster's calendar.
+     *
+     * @throws ApiException if the cluster has no such node
+     */
+    static String nodeName(Cluster cluster, Optional<String> node) {
+        if (node.isPresent() && !cluster.nodes.containsKey(node.get())) {
+            throw GridErrors.NOT_FOUND.because("the cluster has no node " + node.get());
+        }
+        return node.orElse(ALL_NODES);
+    }
+
+    public ClusterOffer view(Cluster cluster) {
+        long endS = cluster.calendar.endS(ALL_NODES);
+        Map<Long, List<Instance>> keptByNode = grid.instances.open().stream()
+                .filter(each ->
+                        each.isPlaced() && each.clusterId == cluster.id && grid.leases.get(each.diskLeaseId) != null)
+                .collect(Collectors.groupingBy(each -> each.nodeId));
+        return new ClusterOffer(
+                cluster.id,
+                endS != UNLISTED_S,
+                date(endS),
+                List.copyOf(cluster.features),
+                maintenance(cluster),
+                Amounts.decimal(Objects.requireNonNullElse(cluster.storagePriceMicros, grid.storagePriceMicros)),
+                Amounts.decimal(keptByNode.values().stream()
+                        .flatMap(List::stream)
+                        .mapToLong(each -> Accruals.micros(grid.leases.get(each.diskLeaseId)))
+                        .sum()),
+                cluster.nodes.values().stream()
+                        .map(node -> view(node, keptByNode.getOrDefault(node.id, List.of())))
+                        .toList());
+    }
+
+    private NodeOffer view(Node node, List<Instance> kept) {
+        long endS = node.cluster.calendar.endsS.getOrDefault(node.spec.name(), Long.MAX_VALUE);
+        return new NodeOffer(
+                node.spec.name(),
+                node.silent ? NodeState.FAILED : node.state,
+                Optional.ofNullable(whyWithdrawn(node)),
+                endS != UNLISTED_S,
+                date(endS),
+                node.spec.units(),
+                node.proofs.attested(grid.realS()).size(),
+                kept.stream().mapToLong(each -> each.diskGb).sum(),
+                disksUntilS(node, kept));
+    }
+
+    /** It covers the disks that are sold, and those that can still be. */
+    private Optional<Long> disksUntilS(Node node, List<Instance> kept) {
+        long endS = node.cluster.calendar.endS(node.spec.name());
+        if (endS == Long.MAX_VALUE) {
+            return Optional.empty();
+        }
+        boolean sellsMore = endS > grid.nowS() && node.cluster.features.contains(Syncing.DISKS);
+        return Stream.concat(
+                        Stream.of(endS + InstanceRentals.FETCH_S).filter(_ -> sellsMore),
+                        kept.stream()
+                                .map(each -> Math.max(
+                                        grid.leases.get(each.diskLeaseId).endS,
+                                        InstanceRentals.maxDiskEndS(grid, each))))
+                .max(Long::compare);
+    }
+
+    private String whyWithdrawn(Node node) {
+        long endS = node.cluster.calendar.endS(node.spec.name());
+        if (node.silent) {
+            return "its agent is silent";
+        } else if (node.isDown() || node.state == NodeState.DRAINING) {
+            return Optional.ofNullable(node.health)
+                    .flatMap(health -> health.reason().map(Texts::line))
+                    .orElse("its agent says so");
+        } else if (endS <= grid.nowS()) {
+            return endS == UNLISTED_S ? "it is unlisted" : "its offer has ended";
+        } else if (node.hasMaintenance(grid.nowS(), grid.nowS() + 1)) {
+            return "it is under maintenance";
+        } else if (node.isVoided() || node.gradeExpiresS() <= grid.realS()) {
+            return "it has no valid grade";
+        } else if (node.mixedOwners || node.reclaimed) {
+            return "another account has title to its GPUs";
+        } else if (!node.isSellable(GradeClass.C, grid)) {
+            return "its readings are unusual";
+        } else if (!grid.providers.isAdmitted(node.cluster)) {
+            return "the operator has not admitted the account as a provider";
+        } else if (!grid.maySell(node.accountId)) {
+            return "the account owes money, or is restricted";
+        }
+        return node.cluster.prices.keySet().stream().anyMatch(node.spec.model()::equalsIgnoreCase)
+                ? null
+                : "its model has no price";
+    }
+
+    /** One row for each cluster and model that is on offer. */
+    public List<Listing> all() {
+        return grid.clusters.open().stream()
+                .filter(cluster -> grid.maySell(cluster.accountId) && grid.providers.isAdmitted(cluster))
+                .flatMap(cluster -> cluster.prices.keySet().stream().map(model -> listing(cluster, model)))
+                .filter(listing -> listing.units() > 0)
+                .toList();
+    }
+
+    private Listing listing(Cluster cluster, String model) {
+        List<Node> nodes = cluster.pool(model).nodes.stream()
+                .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(grid.nowS() + 1))
+                .toList();
+        return new Listing(
+                cluster.name,
+                cluster.region,
+                model,
+                nodes.stream().mapToInt(node -> node.spec.units()).sum(),
+                nodes.stream()
+                        .mapToInt(node -> node.proofs.attested(grid.realS()).size())
+                        .sum(),
+                date(nodes.stream()
+                        .mapToLong(node -> cluster.calendar.endS(node.spec.name()))
+                        .max()
+                        .orElse(0)),
+                maintenance(cluster));
+    }
+
+    private List<MaintenanceView> maintenance(Cluster cluster) {
+        return cluster.calendar.maintenance.stream()
+                .filter(window -> window.toS() > grid.nowS())
+                .map(window -> new MaintenanceView(
+                        window.id(),
+                        Optional.of(window.node()).filter(name -> !name.isEmpty()),
+                        window.fromS(),
+                        window.toS()))
+                .toList();
+    }
+
+    private static Optional<Long> date(long endS) {
+        return Optional.of(endS).filter(_ -> endS != UNLISTED_S && endS != Long.MAX_VALUE);
+    }
+}

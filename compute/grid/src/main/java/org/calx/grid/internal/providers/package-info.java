@@ -1,0 +1,2 @@
+/** Providers' listings and maintenance, and the attestation of their GPUs. */
+package org.calx.grid.internal.providers;

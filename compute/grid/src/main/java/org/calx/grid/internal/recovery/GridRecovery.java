@@ -1,0 +1,257 @@
+package org.calx.grid.internal.recovery;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.instance.Instances;
+import org.calx.grid.internal.lost.LostLease;
+import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.lost.LostRentSales;
+import org.calx.grid.job.FileStore;
+import org.calx.grid.job.Volumes;
+import org.calx.grid.market.Leases;
+import org.calx.grid.money.Settlement;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
+import org.calx.model.Currency;
+import org.calx.service.internal.history.Losses;
+import org.calx.service.internal.recovery.CashCommand;
+import org.calx.service.internal.recovery.DealHooks;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.LostNote;
+import org.calx.service.internal.recovery.OpenItem;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.internal.recovery.TailNotes;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiException;
+import org.calx.service.method.ServiceApi;
+import org.calx.service.store.Transaction;
+import tools.jackson.databind.JsonNode;
+
+/** The compute market's open items about deals that it knows, and its lost payments. {@link UnclaimedDesk} has those without an owner. */
+public final class GridRecovery implements DealHooks {
+    private static final String MISSING_DISK = "instance";
+    private static final String MISSING_VOLUME = "volume";
+
+    /** The commands that give a lease's hours or rent away. What runs on it, and its renewal, go on. */
+    private static final Pattern DISPOSES =
+            Pattern.compile(".*\\.(release|resell|sell|transfer_lease|set_idle_floor|(pay|terminate)_contract)");
+
+    /** An instance may be recorded as running for this long after a loss, before its agent has been heard. */
+    private static final long SHOWN_SLACK_S = 3_600;
+
+    private final Grid grid;
+    private final Leases leases;
+    private final Settlement settlement;
+    private final Instances instances;
+    private final FileStore files;
+    private final UnclaimedDesk unclaimedDesk;
+    private boolean areVolumesCompared;
+
+    public GridRecovery(
+            Grid grid,
+            Leases leases,
+            Settlement settlement,
+            Instances instances,
+            FileStore files,
+            UnclaimedDesk unclaimedDesk) {
+        this.grid = grid;
+        this.leases = leases;
+        this.settlement = settlement;
+        this.instances = instances;
+        this.files = files;
+        this.unclaimedDesk = unclaimedDesk;
+    }
+
+    public void declare(ServiceApi api) {
+        Recovery recovery = grid.runtime.recovery();
+        recovery.offer(api);
+        recovery.useDeals(this);
+        recovery.useTransactions(work -> grid.transact(() -> {
+            work.accept(grid.sql());
+            return null;
+        }));
+        unclaimedDesk.declare(recovery);
+        new LostLeases(grid).declare();
+        recovery.compareBy(sql -> Losses.last(sql).ifPresent(loss -> {
+            compareDisks(
+                    sql,
+                    TimeUnit.NANOSECONDS.toSeconds(grid.runtime.venue().venue().venueTimeNs(loss.toNs())));
+            compareVolumes(sql);
+        }));
+        onBooking(MISSING_DISK, item -> grid.instances
+                .find(item.difference.dataAs(Long.class))
+                .filter(GridRecovery::lacksDisk)
+                .ifPresent(instances::giveUpDisk));
+        onBooking(MISSING_VOLUME, item -> volumes()
+                .empty(item.difference.accounts().getFirst(), item.difference.dataAs(String.class)));
+        recovery.onLostNote(TailNotes.JOB, (sql, note) -> new OpenItems(sql)
+                .report(Difference.of(
+                                "submission",
+                                "job " + note.number(1),
+                                "account " + note.id(2)
+                                        + " submitted it after the backup; any results have an item of their own",
+                                note.id(2))
+                        .withRemedies(null, "it does not run again; inform the customer")));
+    }
+
+    private void onBooking(String kind, Consumer<OpenItem> booking) {
+        grid.runtime.recovery().onDecision(kind, (_, item, decision) -> {
+            if (decision.decision() == ItemDecision.BOOK) {
+                booking.accept(item);
+            }
+            return Optional.of(Recovery.outcomeOf(decision));
+        });
+    }
+
+    private static boolean lacksDisk(Instance instance) {
+        return instance.isDiskMissing && instance.isKept();
+    }
+
+    private void compareDisks(Transaction sql, long lossS) {
+        new OpenItems(sql)
+                .replace(
+                        MISSING_DISK,
+                        grid.instances.open().stream()
+                                .filter(instance -> lacksDisk(instance) && instance.shownS <= lossS + SHOWN_SLACK_S)
+                                .map(instance -> Difference.of(
+                                                MISSING_DISK,
+                                                "instance " + instance.id,
+                                                "cluster %d no longer has its disk %d, which may have been deleted or moved in the lost time"
+                                                        .formatted(instance.clusterId, instance.diskId),
+                                                instance.accountId)
+                                        .withKey(instance.diskId)
+                                        .withRemedies("the disk and its rent end; a saved copy stays", null)
+                                        .withData(instance.id))
+                                .toList());
+    }
+
+    /** Once in each process, after the newer contents have been taken. */
+    private void compareVolumes(Transaction sql) {
+        if (areVolumesCompared || grid.owners.lacksSaves() || files.problem().isPresent()) {
+            return;
+        }
+        try {
+            grid.accounts
+                    .open()
+                    .forEach(account -> volumes().missing(account.accountId).forEach(volume -> new OpenItems(sql)
+                            .reportOnce(Difference.of(
+                                            MISSING_VOLUME,
+                                            "the volume of job " + volume.jobId(),
+                                            "the storage no longer has its contents, which may have been deleted in the lost time",
+                                            account.accountId)
+                                    .withKey(account.accountId + " " + volume.archive())
+                                    .withRemedies("the volume is empty, and jobs can use it again", null)
+                                    .withData(volume.archive()))));
+            areVolumesCompared = true;
+        } catch (ApiException _) {
+            // The file store reports the failure.
+        }
+    }
+
+    private Volumes volumes() {
+        return new Volumes(grid, files);
+    }
+
+    @Override
+    public Currency currency(String purpose, long units) {
+        return grid.settings.currency();
+    }
+
+    /** Leases, contracts and bids are numbered apart, so the accounts decide. Card credit pays only for leases. */
+    @Override
+    public String name(Transaction sql, String key, List<Integer> accounts) {
+        long id = DealHooks.number(key);
+        if (!key.equals(DealHooks.ofReference(id)) || id == 0) {
+            return id == 0 ? "bond 0" : key;
+        }
+        Predicate<Document> isTheirs = deal -> deal.isOpen() && accounts.contains(deal.accountId);
+        if (grid.leases.find(id).filter(isTheirs).isPresent()) {
+            return "lease " + id;
+        }
+        return (grid.contracts.find(id).filter(isTheirs).isPresent()
+                        ? "contract "
+                        : grid.orders.find(id).filter(isTheirs).isPresent() ? "bid " : "lease ")
+                + id;
+    }
+
+    @Override
+    public boolean isOpen(Transaction sql, String key) {
+        return Stream.of(grid.leases, grid.contracts, grid.orders).anyMatch(table -> table.find(DealHooks.number(key))
+                .filter(Document::isOpen)
+                .isPresent());
+    }
+
+    @Override
+    public UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
+        return new LostRentSales(grid).redirection(notes);
+    }
+
+    @Override
+    public Optional<String> awaited(Transaction sql, String key) {
+        return lostLease(sql, key)
+                .filter(new LostLeases(grid)::awaitsUsage)
+                .map(lost -> "the usage report of cluster " + lost.clusterId);
+    }
+
+    /** Empty also if the same buyer has a bid or a contract with that number, whose cash has the same key. */
+    private Optional<LostLease> lostLease(Transaction sql, String key) {
+        return new LostLeases(grid)
+                .find(DealHooks.number(key))
+                .filter(lost -> grid.leases.find(lost.id).isEmpty()
+                        && name(sql, key, List.of(lost.terms.buyer())).equals("lease " + lost.id));
+    }
+
+    /** Metering repeats the rent. A lease whose remaining rent has gone back was released, and must not be charged on. */
+    @Override
+    public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
+        grid.leases
+                .find(DealHooks.number(key))
+                .filter(lease -> lease.isLive() && lease.jobs.isEmpty() && lease.origin == Lease.Origin.RENT)
+                .ifPresent(lease -> {
+                    List<CashCommand> buyers = moves.stream()
+                            .map(LostMove::cash)
+                            .filter(cash -> cash.accountId() == lease.accountId)
+                            .toList();
+                    long heldMicros = lease.heldMicros
+                            + buyers.stream()
+                                    .mapToLong(cash -> cash.isHold() ? cash.micros() : -cash.micros())
+                                    .sum();
+                    if (buyers.stream().anyMatch(CashCommand::isRelease)
+                            && heldMicros >= 0
+                            && heldMicros
+                                    <= lease.valueMicros(
+                                                    lease.settledS, Math.clamp(grid.nowS(), lease.settledS, lease.endS))
+                                            + lease.paidMicros.size()) {
+                        leases.end(lease, "it was released before the venue lost data");
+                    }
+                });
+        return lostLease(sql, key)
+                .map(lost -> new LostRent(grid, settlement).book(lost, moves))
+                .orElse(List.of());
+    }
+
+    @Override
+    public List<String> changedBy(String method, JsonNode params) {
+        return Stream.of("lease_id", "contract_id")
+                .filter(name -> DISPOSES.matcher(method).matches() && params.hasNonNull(name))
+                .map(name -> DealHooks.ofReference(params.get(name).asLong()))
+                .toList();
+    }
+
+    @Override
+    public ApiError frozenError() {
+        return GridErrors.WRONG_STATE;
+    }
+}

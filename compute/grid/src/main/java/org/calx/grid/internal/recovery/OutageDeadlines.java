@@ -1,0 +1,92 @@
+package org.calx.grid.internal.recovery;
+
+import java.util.List;
+import org.calx.grid.internal.state.DamagesTest;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.Tender;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Auction;
+import org.calx.grid.state.Conversion;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Renewal;
+import org.calx.service.Outage;
+import org.calx.service.store.Transaction;
+
+/** Postpones the stored deadlines of the compute market by an outage. Periods that run from a fact ask {@link Grid#outages} instead. */
+public record OutageDeadlines(Grid grid, Outage outage) {
+    /** @param outage in the venue's time */
+    public static void postpone(Grid grid, Transaction sql, Outage outage) {
+        OutageDeadlines deadlines = new OutageDeadlines(
+                grid, grid.followsVenueClock() ? outage : grid.runtime.gaps().inRealTime(outage));
+        grid.transact(sql, () -> {
+            grid.leases.open().forEach(deadlines::ofLease);
+            grid.contracts.open().forEach(deadlines::ofContract);
+            deadlines.ofSales();
+            deadlines.ofStorage();
+            return null;
+        });
+    }
+
+    private void ofLease(Lease lease) {
+        lease.payableAtS = later(lease, lease.payableAtS);
+        lease.disputeDueS = later(lease, lease.disputeDueS);
+        if (lease.renewal != null && lease.renewal.rise != null) {
+            Renewal.Rise rise = lease.renewal.rise;
+            lease.renewal.rise = new Renewal.Rise(rise.priceMicros(), later(lease, rise.fromS()));
+        }
+    }
+
+    private void ofContract(FirmContract contract) {
+        grid.changed(contract);
+        contract.paymentDueS = outage.postpone(contract.paymentDueS);
+        contract.cureDueS = outage.postpone(contract.cureDueS);
+        for (FirmContract.Party party : List.of(contract.buyer, contract.provider)) {
+            party.callDueS = outage.postpone(party.callDueS);
+            // A restricted party would otherwise get the same time twice.
+            party.pausedS = outage.postponeStart(party.pausedS);
+        }
+        DamagesTest test = contract.damagesTest;
+        if (test != null) {
+            test.terminatedS = outage.postpone(test.terminatedS + DamagesTest.REQUEST_S) - DamagesTest.REQUEST_S;
+        }
+    }
+
+    /** Bidding must still end before the hours begin. */
+    private void ofSales() {
+        for (Tender tender : grid.tenders.open()) {
+            tender.expiresS = laterUpTo(tender, tender.expiresS, tender.terms.startS());
+        }
+        for (Auction auction : grid.auctions.open()) {
+            auction.closesS = laterUpTo(
+                    auction, auction.closesS, grid.leases.find(auction.leaseId).orElseThrow().startS);
+        }
+        for (Conversion conversion : grid.conversions.open()) {
+            // Its deposit pays only for the hours up to the old deadline.
+            conversion.dueByS = laterUpTo(conversion, conversion.dueByS, conversion.startS);
+        }
+    }
+
+    private void ofStorage() {
+        for (Account account : grid.accounts.open()) {
+            account.volumesDueS = later(account, account.volumesDueS);
+        }
+        for (Instance instance : grid.instances.open()) {
+            instance.storage.copyDueS = later(instance, instance.storage.copyDueS);
+        }
+    }
+
+    private long later(Document document, long dueS) {
+        return laterUpTo(document, dueS, Long.MAX_VALUE);
+    }
+
+    private long laterUpTo(Document document, long dueS, long limitS) {
+        long laterS = Math.min(outage.postpone(dueS), Math.max(dueS, limitS));
+        if (laterS != dueS) {
+            grid.changed(document);
+        }
+        return laterS;
+    }
+}

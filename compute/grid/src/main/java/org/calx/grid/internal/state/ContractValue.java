@@ -1,0 +1,211 @@
+package org.calx.grid.internal.state;
+
+import java.math.BigInteger;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.calx.grid.internal.api.ContractApi;
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.state.FirmContract.Month;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+
+/** What a firm contract is worth on today's curve. Changes nothing. */
+public final class ContractValue {
+    static final long MIN_PRICE_MICROS = 10_000;
+
+    private final Grid grid;
+    private final FirmContract contract;
+    private final long nowS;
+    private final ModelCurve curve;
+
+    /** Reads the curve. */
+    public ContractValue(Grid grid, FirmContract contract) {
+        this.grid = grid;
+        this.contract = contract;
+        nowS = grid.nowS();
+        curve = new ModelCurve(grid, contract.model, contract.decayPpm);
+    }
+
+    /** What unit-seconds cost at an hourly price of either sign, rounded towards 0. */
+    public static long valueMicros(long priceMicros, long unitS) {
+        return BigInteger.valueOf(priceMicros)
+                .multiply(BigInteger.valueOf(unitS))
+                .divide(BigInteger.valueOf(Amounts.HOUR_S))
+                .longValueExact();
+    }
+
+    /** Whether the model has a fixing or a future. */
+    public boolean hasCurve() {
+        return !curve.isEmpty();
+    }
+
+    /** The price of the calendar month in the middle of what is left; beyond the curve's ends, the nearest one. */
+    private long curveMicros(Month month) {
+        return curve.atMicros((Math.max(nowS, month.startS) + month.endS) / 2);
+    }
+
+    /** What a fixed price is above the curve's mean over the term; empty without a curve. */
+    public Optional<Long> basisMicros() {
+        return hasCurve() ? Optional.of(contract.priceMicros - curveMeanMicros(_ -> true)) : Optional.empty();
+    }
+
+    /** The curve's mean over one or more months. There must be a curve. */
+    public long curveMeanMicros(Predicate<Month> which) {
+        long weighted = 0;
+        long hours = 0;
+        for (Month month : contract.months.stream().filter(which).toList()) {
+            long length = (month.endS - month.startS) / Amounts.HOUR_S;
+            weighted += curveMicros(month) * length;
+            hours += length;
+        }
+        return weighted / hours;
+    }
+
+    /** Whether a replacement price is known. */
+    public boolean isPriced() {
+        return hasCurve() && contract.basisMicros != null;
+    }
+
+    /** What an hour of a month would cost today. Without a curve that is its own price, or the first month's. */
+    public long replacementMicros(Month month) {
+        return isPriced()
+                ? Math.max(MIN_PRICE_MICROS, curveMicros(month) + contract.basisMicros)
+                : Objects.requireNonNullElse(month.priceMicros, contract.months.getFirst().priceMicros);
+    }
+
+    /** The price of an hour; at the index, an estimate until the month is due. */
+    public long priceMicros(Month month) {
+        return month.priceMicros == null ? replacementMicros(month) : month.priceMicros;
+    }
+
+    /** A month's rent, without the hours that were resold before its instalment. */
+    public long rentMicros(Month month) {
+        return Amounts.valueMicros(
+                priceMicros(month), 1, contract.gpus * (month.endS - month.startS) - month.resoldUnitS);
+    }
+
+    /** The rent of those hours in some months. */
+    public long resoldMicros(Predicate<Month> which) {
+        return contract.months.stream()
+                .filter(which)
+                .mapToLong(month -> valueMicros(priceMicros(month), month.resoldUnitS))
+                .sum();
+    }
+
+    /** An unpaid month's resold hours no longer depend on the buyer, and the provider must still deliver them. */
+    private long resoldRiseMicros() {
+        return contract.months.stream()
+                .filter(Month::isUnpaid)
+                .mapToLong(month -> valueMicros(hourlyRiseMicros(month), month.resoldUnitS))
+                .sum();
+    }
+
+    /** The whole rent of some months. */
+    public long rentMicros(Predicate<Month> which) {
+        return contract.months.stream()
+                .filter(which)
+                .mapToLong(this::rentMicros)
+                .sum();
+    }
+
+    /** What the buyer would pay more for the coming hours of some months at the replacement price; negative if less. */
+    public long riseMicros(Predicate<Month> which) {
+        return contract.months.stream()
+                .filter(which)
+                // An instalment at the index is only provisional.
+                .filter(month -> contract.indexPeriods.isEmpty() || !month.isUnpaid())
+                .mapToLong(month -> valueMicros(
+                        replacementMicros(month) - priceMicros(month),
+                        Math.max(
+                                0,
+                                contract.gpus * (month.endS - Math.max(nowS, month.startS))
+                                        - (month.isUnpaid() ? month.resoldUnitS : 0))))
+                .sum();
+    }
+
+    /** The deposit: a share of the unpaid rent for the buyer, and for the provider of the months that may still earn credits. */
+    public long depositMicros(ContractSide side) {
+        long resoldMicros = side == ContractSide.PROVIDER ? resoldMicros(atRisk(side)) : 0;
+        return (rentMicros(atRisk(side)) + resoldMicros) / 100 * contract.party(side).depositPercent;
+    }
+
+    /** The deposit, plus what the other party would lose if this one defaulted now. */
+    public long requiredMicros(ContractSide side) {
+        long riseMicros = riseMicros(atRisk(side));
+        return !contract.hasSecurity() || contract.isClosed
+                ? 0
+                : depositMicros(side)
+                        + new IndexRent(grid, contract).owedMicros(side)
+                        + (side == ContractSide.BUYER
+                                ? Math.max(0, -riseMicros)
+                                : Math.max(0, riseMicros) + disputedRiseMicros() + resoldRiseMicros());
+    }
+
+    /** The rise on past hours whose settlement a dispute has delayed, and which may still turn out to be undelivered. */
+    private long disputedRiseMicros() {
+        return contract.disputedLeaseIds.stream()
+                .map(grid.leases::get)
+                .filter(Objects::nonNull)
+                .mapToLong(lease -> valueMicros(
+                        maxRiseMicros(lease), lease.units * Math.max(0, Math.min(nowS, lease.endS) - lease.settledS)))
+                .sum();
+    }
+
+    private long maxRiseMicros(Lease lease) {
+        return Stream.concat(
+                        lease.upheld.stream().map(Lease.Claim::riseMicros), Stream.ofNullable(lease.disputeRiseMicros))
+                .reduce(hourlyRiseMicros(contract.monthOf(lease)), Math::max);
+    }
+
+    /** What an hour of a month would cost more today; 0 after a fall. */
+    public long hourlyRiseMicros(Month month) {
+        return Math.max(0, replacementMicros(month) - priceMicros(month));
+    }
+
+    /** What a party's titles count for. The deposit, and the paid months, which may be resold, need cash. */
+    public long titlesMicros(ContractSide side) {
+        long riseMicros = riseMicros(Month::isUnpaid);
+        long workingMicros = contract.party(side).titles.values().stream()
+                .mapToLong(titles -> titles.workingMicros)
+                .sum();
+        return Math.clamp(side == ContractSide.BUYER ? -riseMicros : riseMicros, 0, workingMicros);
+    }
+
+    private Predicate<Month> atRisk(ContractSide side) {
+        return side == ContractSide.BUYER
+                ? Month::isUnpaid
+                : month -> month.cancelledBy == null && month.endS + FirmContract.LEAD_S > nowS;
+    }
+
+    /** What a party should let the service hold: its missing security, calls up to the remaining rent, and the buyer's rent itself. */
+    public long allowanceMicros(ContractSide side) {
+        long missingMicros =
+                Math.max(0, requiredMicros(side) - contract.party(side).securityMicros());
+        return !contract.hasSecurity() && contract.runOnS == 0 || contract.isClosed
+                ? 0
+                : missingMicros
+                        + adjustedRentMicros()
+                        + rentMicros(atRisk(side)) * (side == ContractSide.BUYER ? 2 : 1);
+    }
+
+    /** Paid months at the index can still cause calls. */
+    private long adjustedRentMicros() {
+        return new IndexRent(grid, contract)
+                .pending()
+                .mapToInt(period -> period.monthIndex)
+                .distinct()
+                .mapToLong(index -> rentMicros(contract.months.get(index)))
+                .sum();
+    }
+
+    /** What an account should let the service hold for all its contracts. */
+    public static long allowanceMicros(Grid grid, int accountId) {
+        return grid.contracts.open().stream()
+                .filter(each -> Stream.of(each.buyer, each.provider).anyMatch(party -> party.accountId == accountId))
+                .mapToLong(each -> new ContractValue(grid, each).allowanceMicros(each.sideOf(accountId)))
+                .sum();
+    }
+}

@@ -1,0 +1,71 @@
+package org.calx.grid.internal.state;
+
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.Optional;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
+import org.calx.service.internal.prices.FinalPrices;
+import org.calx.view.ProductView;
+
+/** Today's price of a GPU model's hours, for security, damages and fees. No quote or trade moves it. */
+public final class ModelCurve {
+    private static final long DAY_S = 24 * Amounts.HOUR_S;
+
+    private static final long PPM = 1_000_000;
+
+    private final long nowS;
+    private final Optional<FinalPrices> prices;
+
+    /** Reads the venue's prices. */
+    public ModelCurve(Grid grid, String model) {
+        this(grid, model, decayPpm(grid, model));
+    }
+
+    /** The same with the slope of a deal, as {@link #decayPpm} gave it then. */
+    public ModelCurve(Grid grid, String model, long decayPpm) {
+        nowS = grid.nowS();
+        prices = product(grid, model)
+                .map(product -> new FinalPrices(grid.runtime, product, (double) decayPpm / PPM))
+                .filter(found -> !found.isEmpty());
+    }
+
+    /** The model's stated yearly decay in millionths; 0 for none. */
+    public static long decayPpm(Grid grid, String model) {
+        return product(grid, model)
+                .flatMap(product -> grid.runtime.underlyings().yearlyDecay(product.spec))
+                .map(decay -> Math.round(decay * PPM))
+                .orElse(0L);
+    }
+
+    /** The product that prices a model. */
+    public static Optional<ProductView> product(Grid grid, String model) {
+        return grid.runtime.underlyings().product(grid.runtime.venue().listings(), model, grid.settings.currency());
+    }
+
+    private static YearMonth monthOf(long timeS) {
+        return YearMonth.from(LocalDate.ofEpochDay(timeS / DAY_S));
+    }
+
+    /** Whether the model has neither a fixing nor a future, and so no price. */
+    public boolean isEmpty() {
+        return prices.isEmpty();
+    }
+
+    /** The price of a time's calendar month. The past has this month's. */
+    long atMicros(long timeS) {
+        return prices.orElseThrow().monthMicros(monthOf(timeS), monthOf(nowS));
+    }
+
+    /** The mean price of an interval that is not empty. */
+    public long meanMicros(long fromS, long toS) {
+        long weighted = 0;
+        long atS = fromS;
+        while (atS < toS) {
+            long untilS = Math.min(toS, monthOf(atS).plusMonths(1).atDay(1).toEpochDay() * DAY_S);
+            weighted += atMicros(atS) * (untilS - atS);
+            atS = untilS;
+        }
+        return weighted / (toS - fromS);
+    }
+}

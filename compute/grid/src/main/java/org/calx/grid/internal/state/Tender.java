@@ -1,0 +1,68 @@
+package org.calx.grid.internal.state;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.calx.grid.internal.api.ContractApi;
+import org.calx.grid.internal.api.ContractApi.TenderTerms;
+import org.calx.grid.state.Document;
+
+/** A buyer's request for a firm contract, with providers' answers. No cash is held for it. */
+public final class Tender extends Document {
+    public TenderTerms terms;
+    public long expiresS;
+    public boolean isClosed;
+    public List<Answer> answers = new ArrayList<>();
+    public long lastAnswerId;
+
+    /** The answer that was accepted last; 0 for none. */
+    public long acceptedAnswerId;
+
+    /** The contract of that answer. */
+    public long contractId;
+
+    /** The terminated contract whose damages it tests; 0 for an ordinary tender. */
+    public long replacedId;
+
+    /** Whether that test has yet to be decided. */
+    public boolean isTesting;
+
+    /** Whether its owner is a provider, so that the answers are buyers' bids. */
+    public boolean isSale;
+
+    /** The lease that sets the nodes of a sale aside, so that nobody can void its bids by renting them; 0 for none. */
+    public long lotId;
+
+    /**
+     * A provider's price.
+     *
+     * @param providerId who has answered, which is a buyer if the tender is a sale
+     * @param priceMicros of a GPU-hour, or the basis
+     */
+    public record Answer(long id, int providerId, long clusterId, long priceMicros) {}
+
+    @Override
+    public boolean isOpen() {
+        return !isClosed || isTesting;
+    }
+
+    /** Who would buy if this account's answer were signed. */
+    public int buyerId(int answeringId) {
+        return isSale ? answeringId : accountId;
+    }
+
+    /** Who would provide. */
+    public int providerId(int answeringId) {
+        return isSale ? accountId : answeringId;
+    }
+
+    /** Orders answers from the best for its owner. */
+    public Comparator<Answer> bestFirst() {
+        return Comparator.comparingLong(answer -> isSale ? -answer.priceMicros() : answer.priceMicros());
+    }
+
+    /** When a replacement tender stops taking answers, and can be signed. */
+    public long answersEndS() {
+        return expiresS - DamagesTest.SIGN_S;
+    }
+}

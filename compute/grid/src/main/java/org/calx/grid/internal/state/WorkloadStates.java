@@ -1,0 +1,96 @@
+package org.calx.grid.internal.state;
+
+import org.calx.grid.api.Instancing.InstanceState;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
+
+/**
+ * The only class that changes the state of a workload: a job, an instance, or a replica, which is a job. It notifies the owner of each
+ * interruption. All methods need an open transaction.
+ */
+public record WorkloadStates(Grid grid) {
+    /**
+     * Moves an instance to a state.
+     *
+     * @param reason null if its buyer wants it
+     */
+    public void move(Instance instance, InstanceState state, String reason) {
+        grid.changed(instance).state = state;
+        instance.message = reason;
+    }
+
+    /** Ends an instance for good. The caller marks it for storing. */
+    public static void delete(Instance instance) {
+        instance.state = InstanceState.DELETED;
+    }
+
+    /** Takes an agent's report that a job waits or runs. */
+    public void observe(Job job, JobState state, String message) {
+        if (job.state != JobState.RUNNING) {
+            job.startedS = grid.nowS();
+        }
+        grid.changed(job).state = state;
+        job.explain(grid.leases.get(job.leaseId), message);
+    }
+
+    /** Records that a job has lost its processes through no wish of its owner. It stays out of its agent's plan until {@link #restart}. */
+    public void interrupt(Job job, String message) {
+        if (job.state == JobState.RUNNING && grid.leases.get(job.leaseId).preemptedS == 0) {
+            // A preemption has a notification of its own.
+            Notice notice =
+                    Notice.of(Notice.Topic.RENTAL_ENDING).about(job.leaseId).inState("interrupted");
+            Notices.add(
+                    grid.runtime, grid.sql(), job.accountId, "job " + job.id + " interrupted " + job.attempt, notice);
+        }
+        grid.changed(job).state = JobState.QUEUED;
+        job.interruptedS = grid.nowS();
+        job.message = message;
+    }
+
+    /** Begins a job's next attempt, which finds its disk or its latest checkpoint. */
+    public void restart(Job job, String message) {
+        interrupt(job, message);
+        job.interruptedS = 0;
+        job.awaitsOutputs = false;
+        job.carriedUnits = 0;
+        job.attempt++;
+        job.attemptBytes = 0;
+    }
+
+    /** Ends a job that is not over. */
+    public void finish(Job job, JobState state, String message) {
+        if (job.isWaiting() || !job.hasRun && job.logBytes == 0) {
+            job.sealedSecrets = null;
+        }
+        if (!job.isWaiting()) {
+            Lease lease = grid.leases.get(job.leaseId);
+            lease.jobs.remove(job);
+            // Other workloads may take the hours that it leaves idle.
+            lease.wakeS = 0;
+            if (job.sealedSecrets != null) {
+                grid.changed(lease).jobsWithSecrets.add(job.id);
+            }
+        }
+        if (job.deadline != null && grid.leases.get(job.deadline.fallbackId) != null) {
+            // Its next review frees it.
+            grid.leases.get(job.deadline.fallbackId).wakeS = 0;
+        }
+        setResult(job, state, message);
+        job.endedS = grid.nowS();
+        if (!job.isCheck && job.instanceId == 0) {
+            Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
+            Notices.add(grid.runtime, grid.sql(), job.accountId, "job " + job.id, ended);
+        }
+    }
+
+    /** Sets how a job has ended. One without a number is a draft, which is stored when its table adds it. */
+    public void setResult(Job job, JobState state, String message) {
+        (job.id == 0 ? job : grid.changed(job)).state = state;
+        job.message = message;
+    }
+}

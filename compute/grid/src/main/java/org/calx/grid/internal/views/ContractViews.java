@@ -1,0 +1,153 @@
+package org.calx.grid.internal.views;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.api.internal.WholePrice.PurchaseKind;
+import org.calx.grid.internal.api.ConfirmationApi.TermsLanguage;
+import org.calx.grid.internal.api.ContractApi.ContractMonth;
+import org.calx.grid.internal.api.ContractApi.ContractSecurity;
+import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.api.ContractApi.FirmContractView;
+import org.calx.grid.internal.api.ContractApi.RentAdjustment;
+import org.calx.grid.internal.api.ContractApi.ReplacementView;
+import org.calx.grid.internal.api.ContractApi.TenderAnswer;
+import org.calx.grid.internal.api.ContractApi.TenderView;
+import org.calx.grid.internal.contracts.Confirmation;
+import org.calx.grid.internal.contracts.ConfirmationWording;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.DamagesTest;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.IndexRent;
+import org.calx.grid.internal.state.Tender;
+import org.calx.grid.market.FirmContracts;
+import org.calx.grid.market.Tenders;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+
+/** What the parties see of tenders and firm contracts. */
+public record ContractViews(Grid grid, Tenders tenders) {
+    public TenderView view(Tender tender, int accountId) {
+        boolean isOwn = tender.accountId == accountId;
+        List<TenderAnswer> answers = tender.answers.stream()
+                .filter(answer -> answer.providerId() == accountId || isOwn && tenders.isShown(tender, answer))
+                .sorted(tender.bestFirst())
+                .flatMap(answer ->
+                        tenders.draft(tender, answer).map(draft -> answer(accountId, answer.id(), draft)).stream())
+                .toList();
+        return new TenderView(
+                tender.id,
+                tender.terms,
+                isOwn,
+                !tender.isClosed,
+                tender.expiresS,
+                answers,
+                Optional.of(true).filter(_ -> tender.isSale),
+                Optional.of(tender.answersEndS()).filter(_ -> tender.replacedId != 0));
+    }
+
+    private TenderAnswer answer(int viewerId, long id, FirmContract draft) {
+        ContractValue value = new ContractValue(grid, draft);
+        Cluster cluster = grid.cluster(draft.clusterId);
+        return new TenderAnswer(
+                id,
+                cluster.name,
+                cluster.simulated,
+                Amounts.decimal(draft.priceMicros),
+                Amounts.decimal(value.rentMicros(_ -> true)),
+                Amounts.decimal(value.rentMicros(draft.months.getFirst())),
+                Amounts.decimal(FirmContracts.buyerDepositMicros(draft, value)),
+                Amounts.decimal(value.depositMicros(ContractSide.PROVIDER) + draft.provider.upfrontMicros),
+                confirmation(draft, value, TermsLanguage.EN),
+                Optional.of(viewerId)
+                        .filter(viewer -> viewer == draft.accountId)
+                        .map(buyer -> new WholePrices(grid, buyer)
+                                .of(new Purchase(
+                                        PurchaseKind.CONTRACT,
+                                        Amounts.decimal(value.rentMicros(_ -> true)),
+                                        Optional.of(cluster.name),
+                                        draft.months.getFirst().startS,
+                                        draft.months.getLast().endS))));
+    }
+
+    public FirmContractView view(FirmContract contract, int accountId) {
+        ContractValue value = new ContractValue(grid, contract);
+        Cluster cluster = grid.cluster(contract.clusterId);
+        return new FirmContractView(
+                contract.id,
+                contract.state,
+                contract.sideOf(accountId),
+                contract.model,
+                contract.gpus,
+                cluster.name,
+                cluster.simulated,
+                contract.pricing,
+                Amounts.decimal(contract.priceMicros),
+                contract.months.stream()
+                        .map(month -> new ContractMonth(
+                                month.startS,
+                                month.endS,
+                                month.startS - FirmContract.LEAD_S,
+                                Amounts.decimal(value.priceMicros(month)),
+                                Amounts.decimal(value.rentMicros(month)),
+                                unlessZero(month.leaseId).filter(_ -> !contract.isResold(month))))
+                        .toList(),
+                security(contract, ContractSide.BUYER, value),
+                security(contract, ContractSide.PROVIDER, value),
+                unlessZero(contract.paymentDueS),
+                unlessZero(contract.cureDueS),
+                Optional.ofNullable(contract.defaulter),
+                Amounts.decimal(contract.damagesMicros),
+                Amounts.decimal(contract.claimedMicros),
+                Optional.ofNullable(contract.reason),
+                Amounts.decimal(value.allowanceMicros(contract.sideOf(accountId))),
+                confirmation(contract, value, TermsLanguage.EN),
+                adjustments(contract),
+                replacement(contract));
+    }
+
+    private Optional<List<RentAdjustment>> adjustments(FirmContract contract) {
+        IndexRent rent = new IndexRent(grid, contract);
+        return Optional.of(rent.prepaid()
+                        .map(period -> new RentAdjustment(
+                                period.startS,
+                                period.endS,
+                                Amounts.decimal(rent.priceMicros(period)),
+                                Amounts.decimal(rent.amountMicros(period)),
+                                period.priceMicros != null))
+                        .toList())
+                .filter(all -> !all.isEmpty());
+    }
+
+    private Optional<ReplacementView> replacement(FirmContract contract) {
+        return Optional.ofNullable(contract.damagesTest)
+                .filter(test -> test.tenderId != 0 || tenders.canTestDamages(contract))
+                .map(test -> new ReplacementView(
+                        test.terminatedS + DamagesTest.REQUEST_S,
+                        unlessZero(test.tenderId),
+                        Optional.ofNullable(test.correctionMicros).map(Amounts::decimal)));
+    }
+
+    private static ContractSecurity security(FirmContract contract, ContractSide side, ContractValue value) {
+        FirmContract.Party party = contract.party(side);
+        return new ContractSecurity(
+                Amounts.decimal(party.heldMicros),
+                Amounts.decimal(party.guaranteedMicros()),
+                Amounts.decimal(value.titlesMicros(side)),
+                Amounts.decimal(value.requiredMicros(side)),
+                unlessZero(party.callDueS));
+    }
+
+    private static Optional<Long> unlessZero(long number) {
+        return Optional.of(number).filter(found -> found != 0);
+    }
+
+    public String confirmation(FirmContract contract, TermsLanguage language) {
+        return confirmation(contract, new ContractValue(grid, contract), language);
+    }
+
+    private String confirmation(FirmContract contract, ContractValue value, TermsLanguage language) {
+        return new Confirmation(grid, contract, value, ConfirmationWording.of(language)).text();
+    }
+}

@@ -1,0 +1,48 @@
+package org.calx.grid.internal.views;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.green.Carbon;
+import org.calx.grid.market.Leases;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+
+/** What a lease's buyer and seller see. */
+public record LeaseViews(Grid grid, Leases leases, Carbon carbon) {
+
+    public LeaseView of(Lease lease) {
+        Cluster cluster = grid.cluster(lease.clusterId);
+        long joules = lease.energyJ.values().stream()
+                .flatMap(hours -> hours.values().stream())
+                .mapToLong(Long::longValue)
+                .sum();
+        return new LeaseView(
+                lease.id,
+                lease.state,
+                lease.tier,
+                lease.model,
+                lease.units,
+                cluster.name,
+                cluster.region,
+                cluster.simulated,
+                lease.slots(grid.nowS()),
+                lease.startS,
+                lease.endS,
+                Amounts.decimal(lease.priceMicros()),
+                Amounts.decimal(lease.heldMicros),
+                Amounts.decimal(lease.billedMicros),
+                Amounts.decimal(leases.releaseFeeMicros(lease)),
+                lease.usedUnitS(lease.startS, lease.endS),
+                Optional.of(joules / Amounts.HOUR_S).filter(_ -> !lease.energyJ.isEmpty()),
+                carbon.emissionsG(lease),
+                lease.greenWh,
+                lease.dispute != null,
+                lease.pendingEndS > 0,
+                Optional.ofNullable(lease.resale).map(offer -> Amounts.decimal(offer.priceMicros())),
+                Optional.of(lease.sourceId).filter(_ -> lease.origin == Lease.Origin.DELIVERY),
+                List.copyOf(lease.notes));
+    }
+}

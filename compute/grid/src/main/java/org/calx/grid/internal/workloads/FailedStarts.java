@@ -1,0 +1,50 @@
+package org.calx.grid.internal.workloads;
+
+import java.time.Duration;
+import java.util.Map;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+
+/** A start that has failed through its host is not billed, and its buyer's next starts prefer other providers. */
+public record FailedStarts(Grid grid) {
+    private static final long AVOID_S = Duration.ofHours(1).toSeconds();
+
+    /** Whether its agent has taken the blame before anything of the buyer's has run, so that no buyer gains by causing it. */
+    public static boolean isHostFault(Job job) {
+        return job.state == JobState.FAILED
+                && !job.hasRun
+                && job.exitCode == null
+                && job.message != null
+                && job.message.startsWith(Syncing.HOST_FAULT);
+    }
+
+    /** Takes a job that its agent has just reported as over. It needs an open transaction. */
+    public void onEnded(Job job) {
+        Lease lease = grid.leases.get(job.leaseId);
+        if (!isHostFault(job) || lease == null) {
+            return;
+        }
+        Map<Long, Long> failedS = grid.changed(grid.account(job.accountId)).failedStartsS;
+        failedS.values().removeIf(timeS -> grid.nowS() - timeS >= AVOID_S);
+        failedS.put(lease.clusterId, grid.nowS());
+        if (lease.origin == Lease.Origin.JOB && lease.isOver() && job.attempt == 1) {
+            grid.note(lease, "not billed, since its host could not start it");
+            for (Placement placement : lease.placements) {
+                placement.usage.set(lease.settledS, Long.MAX_VALUE, 0);
+                placement.completeS = lease.endS;
+            }
+        }
+    }
+
+    /** Whether a cluster has lately failed a start of this account. */
+    public boolean isAvoided(int accountId, Cluster cluster) {
+        Account account = grid.accounts.get(accountId);
+        return account != null && grid.nowS() - account.failedStartsS.getOrDefault(cluster.id, 0L) < AVOID_S;
+    }
+}

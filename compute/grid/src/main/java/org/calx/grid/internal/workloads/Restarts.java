@@ -1,0 +1,102 @@
+package org.calx.grid.internal.workloads;
+
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.internal.state.WorkloadStates;
+import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.Work.ReportJob;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+
+/**
+ * The one rule for a workload that has lost its processes, as in a reboot, on a failed node, or while the venue was away: its owner is
+ * notified, and it starts again as soon as its lease has working nodes.
+ */
+public record Restarts(Grid grid) {
+    /** The exit code after SIGKILL. */
+    private static final int KILLED = 137;
+
+    /** What agents say of a run that has ended without a trace. */
+    private static final String LOST = "its node failed";
+
+    /** A job that is lost this often, each time soon after its start, fails instead. */
+    private static final int MAX_QUICK_RESTARTS = 3;
+
+    private static final long QUICK_S = 300;
+
+    /** How long the next attempt waits for the outputs from which it would go on. */
+    private static final long MAX_DELIVERY_S = 3_600;
+
+    /** @return whether the report is of an interrupted attempt, and so says nothing about how the job ends */
+    public boolean onReport(Job job, ReportJob report) {
+        if (!job.isOpen() || job.isCheck || report.state() == JobState.SUCCEEDED) {
+            return false;
+        }
+        if (grid.leases.get(job.leaseId).preemptedS > 0) {
+            return report.exitCode().isEmpty();
+        }
+        if (job.interruptedS > 0) {
+            return true;
+        }
+        if (!isLost(job, report)) {
+            return false;
+        }
+        job.quickRestarts =
+                job.state != JobState.RUNNING || grid.nowS() - job.startedS < QUICK_S ? job.quickRestarts + 1 : 0;
+        if (job.quickRestarts > MAX_QUICK_RESTARTS) {
+            return false;
+        }
+        new WorkloadStates(grid)
+                .interrupt(
+                        job,
+                        "its processes were lost; it starts again "
+                                + (job.instanceId != 0 ? "with its disk" : "from its checkpoint, if it has one"));
+        job.awaitsOutputs = report.state() == JobState.CANCELLED;
+        grid.note(
+                grid.leases.get(job.leaseId),
+                (job.instanceId != 0 ? "its instance" : "job " + job.id) + " starts again: "
+                        + report.message().orElse("its processes were lost"));
+        restartIfDue(job);
+        return true;
+    }
+
+    /** A job that is killed has usually run out of memory, and would again. An instance is still a machine to work on. */
+    private static boolean isLost(Job job, ReportJob report) {
+        return report.state() != JobState.RUNNING
+                && (job.state == JobState.RUNNING || report.message().equals(Optional.of(LOST)))
+                && report.exitCode()
+                        .map(code -> code == KILLED && job.instanceId != 0)
+                        .orElse(true);
+    }
+
+    /** Call it every second. */
+    public void doWork() {
+        List<Job> due = grid.jobs.open().stream().filter(this::isDue).toList();
+        if (!due.isEmpty()) {
+            grid.transact(() -> {
+                due.forEach(this::restartIfDue);
+                return null;
+            });
+        }
+    }
+
+    private void restartIfDue(Job job) {
+        if (isDue(job)) {
+            new WorkloadStates(grid).restart(job, job.message);
+        }
+    }
+
+    private boolean isDue(Job job) {
+        Lease lease = job.interruptedS == 0 ? null : grid.leases.get(job.leaseId);
+        if (lease == null || lease.preemptedS > 0 || lease.endS <= grid.nowS()) {
+            return false;
+        }
+        // Access to a disk's files needs none of the GPUs that may have failed.
+        return lease.current(grid.nowS()).stream()
+                        .noneMatch(placement -> placement.units > 0 && placement.node.isDown())
+                && !(job.awaitsOutputs
+                        && job.isDelivering()
+                        && grid.nowS() < grid.outages().endS(job.interruptedS, MAX_DELIVERY_S));
+    }
+}

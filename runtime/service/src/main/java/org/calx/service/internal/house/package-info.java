@@ -1,2 +1,0 @@
-/** The prices and limits of the house maker, which Hedge shows before the maker trades on them. */
-package org.calx.service.internal.house;
