@@ -132,6 +132,15 @@ public final class Obligations {
         return of(holds, accountId);
     }
 
+    /** Returns the accounts whose cash a service holds, by the service's sender id. */
+    public List<Integer> accountsHeldBy(int senderId) {
+        return holds.values().stream()
+                .filter(hold -> hold.agentSenderId() == senderId && hold.heldMicros() > 0)
+                .map(HoldChanged::accountId)
+                .distinct()
+                .toList();
+    }
+
     /** Whether operators have declared the account's default, and it has not ended. */
     public boolean hasDeclaredDefault(int accountId) {
         return !defaults.isEmpty() && defaults.containsKey(key(accountId, 0));

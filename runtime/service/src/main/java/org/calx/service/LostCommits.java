@@ -4,10 +4,9 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import org.calx.api.client.EncodedCommand;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.model.BlockKind;
@@ -17,7 +16,7 @@ import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.CashEvents;
 import org.calx.service.internal.recovery.LostMove;
 import org.calx.service.internal.recovery.LostNote;
-import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.PaymentGate;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
@@ -148,20 +147,19 @@ final class LostCommits {
         if (sql.hasTable("calx_payment")) {
             sql.query(
                             "SELECT p.* FROM calx_payment_link l JOIN calx_payment p ON p.id = l.payment WHERE l.posted_event > ? ORDER BY l.posted_event",
-                            this::unlogged,
+                            row -> Map.entry(row.getLong("id"), cashOf(row)),
                             survived)
-                    .forEach(lost -> lost.store(sql, LostNote.ANY_SERVICE));
+                    .forEach(lost -> recovery.onUnlogged(sql, lost.getKey(), lost.getValue()));
         }
     }
 
-    private LostNote unlogged(ResultSet payment) throws SQLException {
-        CashCommand cash = new CashCommand(
+    private CashCommand cashOf(ResultSet payment) throws SQLException {
+        return new CashCommand(
                 payment.getInt("account"),
                 "PAY".equals(payment.getString("step")) ? payment.getInt("to_account") : CashCommand.HELD,
                 recovery.deals().currency(payment.getString("purpose"), payment.getLong("units")),
                 payment.getLong("micros"),
                 payment.getLong(recovery.deals().notesPayments() ? "id" : "document"));
-        return LostMove.note(0, LostMove.Witness.STORE, cash, CashEvents.Place.NONE);
     }
 
     /** Numbers the next commands but those of frozen deals, and reduces each by what the log has moved of it already. */
@@ -169,15 +167,16 @@ final class LostCommits {
         if (!recovery.isNeeded()) {
             return outbox.numberDue(sql, Optional.empty());
         }
-        Set<String> frozen = new OpenItems(sql).frozen();
-        Predicate<EncodedCommand> mustWait = command -> CashCommand.decode(command)
-                .map(cash -> recovery.mustWait(sql, frozen, cash))
-                .orElseGet(() ->
-                        LostExchanges.keyOf(command).filter(frozen::contains).isPresent());
+        PaymentGate gate = recovery.gate(sql);
+        Predicate<Outbox.Numbered> mustWait = row -> CashCommand.decode(row.command())
+                .map(cash -> gate.mustWait(row.tag(), cash))
+                .orElseGet(() -> LostExchanges.keyOf(row.command())
+                        .filter(gate::isFrozen)
+                        .isPresent());
         return outbox.numberDue(sql, Optional.of(mustWait)).stream()
                 .map(row -> CashCommand.decode(row.command())
                         .filter(_ -> !row.tag().startsWith(Recovery.TAG))
-                        .flatMap(cash -> recovery.setOff(sql, frozen, row.tag(), cash))
+                        .flatMap(cash -> gate.setOff(row.tag(), cash))
                         .map(rest -> Outbox.replace(
                                 sql, row, rest.encode(runtime.venue().venue().protocolVersion())))
                         .orElse(row))

@@ -92,12 +92,12 @@ final class Outbox {
     }
 
     /** Records the numbers of the next batch. Call only when the stream is stored up to the takeover. */
-    List<Numbered> numberDue(Transaction transaction, Optional<Predicate<EncodedCommand>> mustWait) {
+    List<Numbered> numberDue(Transaction transaction, Optional<Predicate<Numbered>> mustWait) {
         if (renumbers) {
             forgetNumbers(transaction);
         }
         mustWait.ifPresent(test -> select(transaction, "sequence IS NULL").stream()
-                .filter(row -> !row.tag().startsWith(Recovery.TAG) && test.test(row.command()))
+                .filter(row -> !row.tag().startsWith(Recovery.TAG) && test.test(row))
                 .forEach(row ->
                         transaction.update("UPDATE calx_outbox SET sequence = ? WHERE id = ?", WAITING, row.id())));
         long[] next = {client.nextSequence()};
@@ -116,6 +116,11 @@ final class Outbox {
     void releaseWaiting(Transaction transaction) {
         transaction.update("UPDATE calx_outbox SET sequence = NULL WHERE sequence = ?", WAITING);
         mayHaveUnsent = true;
+    }
+
+    /** Returns the commands that may have been sent. */
+    static List<Numbered> sent(Transaction transaction) {
+        return select(transaction, "sequence >= 0");
     }
 
     /** The oldest such command that no process is known to have sent. */

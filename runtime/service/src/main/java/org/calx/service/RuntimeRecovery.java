@@ -1,5 +1,6 @@
 package org.calx.service;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -7,6 +8,7 @@ import org.calx.api.client.ExchangeCommands;
 import org.calx.model.ProtocolVersion;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.facts.PaymentLinks;
+import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.CashEvents;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.RecoveryHost;
@@ -55,6 +57,18 @@ record RuntimeRecovery(ServiceRuntime runtime, Supplier<Outbox> outbox) implemen
     @Override
     public Optional<String> dealOf(Transaction sql, long paymentId) {
         return PaymentLinks.purposeOf(sql, paymentId).flatMap(PaymentLinks::dealOf);
+    }
+
+    @Override
+    public Optional<String> payingDeal(Transaction sql, long paymentId) {
+        return PaymentLinks.payingDeal(sql, paymentId);
+    }
+
+    @Override
+    public List<CashCommand> inFlight(Transaction sql) {
+        return Outbox.sent(sql).stream()
+                .flatMap(row -> CashCommand.decode(row.command()).stream())
+                .toList();
     }
 
     @Override

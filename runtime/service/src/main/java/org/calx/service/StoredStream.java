@@ -57,6 +57,7 @@ final class StoredStream implements AutoCloseable {
             LostCommits.MIGRATION,
             Gaps.MIGRATION,
             Recovery.MIGRATION,
+            // It also extends the table of PaymentLinks.
             JournalStore.MIGRATION);
 
     private final Store store;

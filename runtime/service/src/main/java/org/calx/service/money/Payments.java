@@ -3,6 +3,7 @@ package org.calx.service.money;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.calx.model.AccountStatus;
@@ -14,7 +15,8 @@ import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.facts.PaymentLinks;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.ClosedAccounts;
-import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.EntryNote;
+import org.calx.service.internal.recovery.EntryNote.Run;
 import org.calx.service.money.Payment.State;
 import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
@@ -54,6 +56,20 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
         PAYMENT
     }
 
+    /**
+     * A hold, claim or payment that is yet to be stored and sent. Internal: not a supported API.
+     *
+     * @param payingDeal the kind and number of the deal whose held cash it takes; null for none
+     */
+    public record Order(
+            Step step,
+            Subject subject,
+            int accountId,
+            int toAccountId,
+            Money amount,
+            PaymentPurpose purpose,
+            String payingDeal) {}
+
     /** The same payments in another currency. The store keeps none, so a service with several passes each payment's to {@link #retry}. */
     public Payments in(Currency other) {
         return new Payments(runtime, other, clockS, reference);
@@ -66,7 +82,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
 
     /** The same with what the customer and the records show for it. */
     public void hold(Transaction sql, Subject subject, int accountId, Money amount, PaymentPurpose purpose) {
-        start(sql, Step.HOLD, subject, accountId, 0, amount, purpose);
+        start(sql, new Order(Step.HOLD, subject, accountId, 0, amount, purpose, null));
     }
 
     /** Holds cash that one account owes to another, as soon as it has it. The service pays it on when the answer is {@code DONE}. */
@@ -77,7 +93,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
     /** The same with what the customer and the records show for it. */
     public void claim(
             Transaction sql, Subject subject, int accountId, int toAccountId, Money amount, PaymentPurpose purpose) {
-        start(sql, Step.CLAIM, subject, accountId, toAccountId, amount, purpose);
+        start(sql, new Order(Step.CLAIM, subject, accountId, toAccountId, amount, purpose, null));
     }
 
     /** Pays held cash. A payment of nothing is left out, and gets no answer. */
@@ -89,7 +105,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
     public void pay(
             Transaction sql, Subject subject, int accountId, int toAccountId, Money amount, PaymentPurpose purpose) {
         if (amount.micros() != 0) {
-            start(sql, Step.PAY, subject, accountId, toAccountId, amount, purpose);
+            start(sql, new Order(Step.PAY, subject, accountId, toAccountId, amount, purpose, null));
         }
     }
 
@@ -104,28 +120,47 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
         return PaymentPurpose.of(word, word, subject.id());
     }
 
-    private void start(
-            Transaction sql,
-            Step step,
-            Subject subject,
-            int accountId,
-            int toAccountId,
-            Money amount,
-            PaymentPurpose purpose) {
-        if (amount.micros() < 0) {
-            throw new IllegalArgumentException(
-                    "a payment cannot be negative, as " + amount + " for " + subject + " is");
+    /** Without a journal, only a payment whose reference hides its deal needs a note. */
+    private void start(Transaction sql, Order order) {
+        Optional<String> deal = PaymentLinks.dealOf(order.purpose).filter(_ -> reference == Reference.PAYMENT);
+        start(sql, deal.map(named -> new EntryNote(named, "payment", 0, 0)), List.of(order));
+    }
+
+    /** Stores the payments of one entry, and sends them after the note that names them. Internal: not a supported API. */
+    public void start(Transaction sql, Optional<EntryNote> note, List<Order> orders) {
+        List<Payment> stored = new ArrayList<>();
+        List<Run> runs = new ArrayList<>();
+        long nowS = clockS.getAsLong();
+        for (Order order : orders) {
+            Subject subject = order.subject;
+            if (order.amount.micros() < 0) {
+                throw new IllegalArgumentException(
+                        "a payment cannot be negative, as " + order.amount + " for " + subject + " is");
+            }
+            long id = sql.nextId("calx_payment");
+            stored.add(new Payment(
+                    id,
+                    order.step,
+                    subject,
+                    order.accountId,
+                    order.toAccountId,
+                    order.amount,
+                    nowS,
+                    State.SENT,
+                    null,
+                    0));
+            adopt(sql, stored.getLast());
+            PaymentLinks.add(sql, id, order.purpose, order.payingDeal);
+            PaymentLinks.dealOf(order.purpose)
+                    .ifPresent(deal -> runs.add(
+                            reference == Reference.PAYMENT
+                                    ? Run.ofPayment(id, deal, subject.units(), subject.purpose())
+                                    : Run.ofDeal(subject.id(), order.accountId, deal)));
         }
-        long id = sql.nextId("calx_payment");
-        Payment payment =
-                new Payment(id, step, subject, accountId, toAccountId, amount, clockS.getAsLong(), State.SENT, null, 0);
-        adopt(sql, payment);
-        PaymentLinks.add(sql, id, purpose);
-        if (reference == Reference.PAYMENT && amount.micros() > 0) {
-            PaymentLinks.dealOf(purpose).ifPresent(deal -> runtime.recovery()
-                    .note(sql, Recovery.PAYMENT_NOTE, id, subject.purpose(), subject.units(), deal));
+        if (note.isPresent() && orders.stream().anyMatch(order -> order.amount.micros() > 0)) {
+            runtime.recovery().noteEntry(sql, note.get(), runs);
         }
-        send(sql, payment);
+        stored.forEach(payment -> send(sql, payment));
     }
 
     /** Takes over a payment that an older release has sent, with its id as the tag. If it was rejected, it is due at once. */

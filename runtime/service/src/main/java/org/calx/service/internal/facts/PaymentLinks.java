@@ -39,15 +39,33 @@ public final class PaymentLinks {
 
     /** Stores the purpose of a payment in the transaction that orders it. */
     public static void add(Transaction sql, long paymentId, PaymentPurpose purpose) {
+        add(sql, paymentId, purpose, null);
+    }
+
+    /**
+     * Stores the purpose of a payment, and the deal whose held cash it takes.
+     *
+     * @param payingDeal that deal's kind and number; null for none
+     */
+    public static void add(Transaction sql, long paymentId, PaymentPurpose purpose, String payingDeal) {
         sql.update(
-                "INSERT INTO calx_payment_link VALUES (?, ?, ?, ?, ?, ?, ?, NULL, NULL)",
+                "INSERT INTO calx_payment_link VALUES (?, ?, ?, ?, ?, ?, ?, NULL, NULL, ?)",
                 paymentId,
                 purpose.purpose().orElse(null),
                 purpose.subject().orElse(null),
                 purpose.subjectId().orElse(null),
                 purpose.fromS().orElse(null),
                 purpose.toS().orElse(null),
-                purpose.hours().map(BigDecimal::toPlainString).orElse(null));
+                purpose.hours().map(BigDecimal::toPlainString).orElse(null),
+                payingDeal);
+    }
+
+    /** Returns the kind and number of the deal whose held cash a payment takes; empty if no journal has the payment. */
+    public static Optional<String> payingDeal(Transaction sql, long paymentId) {
+        return sql.first(
+                "SELECT paying_deal FROM calx_payment_link WHERE payment = ? AND paying_deal IS NOT NULL",
+                row -> row.getString(1),
+                paymentId);
     }
 
     /** Stores the purpose of a movement that has no stored payment, under a negative number. */

@@ -16,6 +16,9 @@ public record Entry(DealId deal, String type, Period period, Currency currency, 
     /** The type of the entry that states what a deal held before it had a journal. */
     public static final String OPENING = "opening";
 
+    /** The type of the entry by which an operator settles a difference that the audit has found. It sends no payment. */
+    public static final String ADJUSTMENT = "adjustment";
+
     /** Leaves out the legs of 0. */
     public Entry {
         legs = legs.stream().filter(leg -> leg.micros() > 0).toList();

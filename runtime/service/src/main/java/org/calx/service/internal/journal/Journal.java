@@ -1,9 +1,14 @@
 package org.calx.service.internal.journal;
 
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.recovery.EntryNote;
+import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
 import org.calx.service.money.Payments;
+import org.calx.service.money.Payments.Order;
 import org.calx.service.store.Transaction;
 import org.calx.support.Money;
 
@@ -26,18 +31,18 @@ public record Journal(Payments payments, Transaction sql) {
 
     /** Asks the exchange to hold an account's cash for a deal. If it accepts, the service posts an entry of this type. */
     public void requestHold(DealId deal, String type, int accountId, long micros, Label label) {
-        payments.hold(sql, label.subject(), accountId, new Money(micros), label.purpose());
+        requestHold(deal, type, Period.NONE, accountId, micros, label);
+    }
+
+    /** Asks the exchange to hold an account's cash for a period of a deal. If it accepts, the service posts an entry of this type. */
+    public void requestHold(DealId deal, String type, Period period, int accountId, long micros, Label label) {
+        Order hold = new Order(Step.HOLD, label.subject(), accountId, 0, new Money(micros), label.purpose(), null);
+        payments.start(sql, note(deal, type, period), List.of(hold));
     }
 
     /** Asks the exchange to hold a debtor's cash, again and again until it has enough. The service then posts an entry of this type. */
     public void requestCollection(DealId deal, String type, Leg debt, Label label) {
-        payments.claim(
-                sql,
-                label.subject(),
-                debt.from().accountId(),
-                debt.to().accountId(),
-                new Money(debt.micros()),
-                label.purpose());
+        payments.start(sql, note(deal, type, Period.NONE), List.of(order(Step.CLAIM, debt, label)));
     }
 
     /**
@@ -50,19 +55,11 @@ public record Journal(Payments payments, Transaction sql) {
             return;
         }
         new JournalStore(sql).append(entry, payments.clockS().getAsLong());
-        for (Leg leg : entry.legs()) {
-            if (leg.kind() == Leg.Kind.PAYMENT) {
-                Label label = labels.apply(leg);
-                payments.in(entry.currency())
-                        .pay(
-                                sql,
-                                label.subject(),
-                                leg.from().accountId(),
-                                leg.to().accountId(),
-                                new Money(leg.micros()),
-                                label.purpose());
-            }
-        }
+        List<Order> orders = entry.legs().stream()
+                .filter(leg -> leg.kind() == Leg.Kind.PAYMENT)
+                .map(leg -> order(Step.PAY, leg, labels.apply(leg)))
+                .toList();
+        payments.in(entry.currency()).start(sql, note(entry.deal(), entry.type(), entry.period()), orders);
     }
 
     /**
@@ -74,5 +71,20 @@ public record Journal(Payments payments, Transaction sql) {
         post(entry, leg -> {
             throw new IllegalArgumentException("a payment needs a label: " + leg);
         });
+    }
+
+    private static Optional<EntryNote> note(DealId deal, String type, Period period) {
+        return Optional.of(new EntryNote(deal.toString(), type, period.fromS(), period.toS()));
+    }
+
+    private static Order order(Step step, Leg leg, Label label) {
+        return new Order(
+                step,
+                label.subject(),
+                leg.from().accountId(),
+                leg.to().accountId(),
+                new Money(leg.micros()),
+                label.purpose(),
+                leg.from().isHeld() ? leg.from().deal().toString() : null);
     }
 }

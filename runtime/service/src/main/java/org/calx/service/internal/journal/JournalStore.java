@@ -23,6 +23,7 @@ public record JournalStore(Transaction sql) {
         CREATE TABLE calx_pocket (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, name TEXT NOT NULL, account INTEGER NOT NULL,
             currency TEXT NOT NULL, micros BIGINT NOT NULL, PRIMARY KEY (deal_kind, deal_number, name, account, currency));
         CREATE INDEX calx_pocket_account ON calx_pocket (account);
+        ALTER TABLE calx_payment_link ADD COLUMN paying_deal TEXT;
         """;
 
     private static final String OF_DEAL = "deal_kind = ? AND deal_number = ?";
@@ -51,15 +52,48 @@ public record JournalStore(Transaction sql) {
     /** Returns the micros in each pocket of a deal that is not empty. */
     public Map<Pocket, Long> heldMicros(DealId deal, Currency currency) {
         Map<Pocket, Long> held = new LinkedHashMap<>();
-        sql.query(
-                        "SELECT name, account, micros FROM calx_pocket WHERE " + OF_DEAL
-                                + " AND currency = ? ORDER BY name, account",
-                        row -> Map.entry(Pocket.held(deal, row.getString(1), row.getInt(2)), row.getLong(3)),
-                        deal.kind(),
-                        deal.number(),
-                        currency.name())
-                .forEach(balance -> held.put(balance.getKey(), balance.getValue()));
+        balances(deal).stream()
+                .filter(balance -> balance.currency() == currency)
+                .forEach(balance -> held.put(balance.pocket(), balance.micros()));
         return held;
+    }
+
+    /** Returns the stored balance of each pocket of a deal that is not empty. */
+    List<Balance> balances(DealId deal) {
+        return sql.query(
+                "SELECT name, account, currency, micros FROM calx_pocket WHERE " + OF_DEAL + " ORDER BY name, account",
+                row -> new Balance(
+                        Pocket.held(deal, row.getString(1), row.getInt(2)),
+                        Currency.valueOf(row.getString(3)),
+                        row.getLong(4)),
+                deal.kind(),
+                deal.number());
+    }
+
+    /** Overwrites a deal's stored balances. */
+    void replaceBalances(DealId deal, List<Balance> balances) {
+        sql.update("DELETE FROM calx_pocket WHERE " + OF_DEAL, deal.kind(), deal.number());
+        balances.forEach(balance -> changeBalance(balance.pocket(), balance.currency(), balance.micros()));
+    }
+
+    /** Returns the deals that hold cash. */
+    List<DealId> dealsHolding() {
+        return sql.query(
+                "SELECT DISTINCT deal_kind, deal_number FROM calx_pocket ORDER BY 1, 2", JournalStore::readDeal);
+    }
+
+    /** Returns the first deals that hold an account's cash. */
+    List<DealId> dealsHolding(int accountId, int maxCount) {
+        return sql.query(
+                "SELECT DISTINCT deal_kind, deal_number FROM calx_pocket WHERE account = ? ORDER BY 1, 2 LIMIT ?",
+                JournalStore::readDeal,
+                accountId,
+                maxCount);
+    }
+
+    /** Returns the accounts whose cash any deal holds. */
+    List<Integer> accountsHolding() {
+        return sql.query("SELECT DISTINCT account FROM calx_pocket", row -> row.getInt(1));
     }
 
     /** Stores an entry, and changes the balances of its pockets. */
@@ -137,12 +171,16 @@ public record JournalStore(Transaction sql) {
     private PostedEntry readEntry(ResultSet row) throws SQLException {
         long id = row.getLong("id");
         Entry entry = new Entry(
-                new DealId(row.getString("deal_kind"), row.getLong("deal_number")),
+                readDeal(row),
                 row.getString("type"),
                 new Period(row.getLong("from_s"), row.getLong("to_s"), row.getLong("quantity")),
                 Currency.valueOf(row.getString("currency")),
                 sql.query("SELECT * FROM calx_leg WHERE entry = ? ORDER BY line", JournalStore::readLeg, id));
         return new PostedEntry(id, row.getLong("time_s"), entry);
+    }
+
+    private static DealId readDeal(ResultSet row) throws SQLException {
+        return new DealId(row.getString("deal_kind"), row.getLong("deal_number"));
     }
 
     private static Leg readLeg(ResultSet row) throws SQLException {

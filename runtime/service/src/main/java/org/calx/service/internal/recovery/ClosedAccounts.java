@@ -35,6 +35,11 @@ public record ClosedAccounts(Transaction sql) {
         }
     }
 
+    /** Returns whether a payment from a closed account has ever been an open item. */
+    public boolean hasHadClosedPayer() {
+        return new OpenItems(sql).hasHad(PAYER);
+    }
+
     /** What is sent in place of the unpaid rest of a payment, once an operator has decided its item. */
     Optional<CashCommand> replace(String tag, String dealKey, CashCommand rest) {
         return find(tag).filter(item -> item.decision != null).map(item -> {

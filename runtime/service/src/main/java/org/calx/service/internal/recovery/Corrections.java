@@ -2,9 +2,11 @@ package org.calx.service.internal.recovery;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.calx.model.CollateralOrder.RaiseAllowance;
+import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 import org.calx.service.internal.recovery.LostMove.Witness;
 import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
@@ -32,6 +34,23 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
 
     static boolean isUnderWay(Transaction sql, OpenItem item) {
         return sql.number("SELECT COUNT(*) FROM calx_outbox WHERE tag LIKE ?", TAG + item.id + " %") > 0;
+    }
+
+    /** Treats what the exchange holds beyond an account's deals as a lost hold that is being reversed. A surplus may be negative. */
+    void alignHold(OpenItem booked, Map<Currency, Long> surplusMicros) {
+        Difference found = booked.difference;
+        int accountId = found.accounts().getFirst();
+        OpenItems items = new OpenItems(sql);
+        // The number in the key is the correction's reference, and 0 belongs to no deal.
+        OpenItem item = items.report(Difference.of(Recovery.PAYMENTS, found.deal(), found.description(), accountId)
+                .withKey("item-" + booked.id + " 0")
+                .withRemedies(null, found.book()));
+        surplusMicros.forEach((currency, micros) ->
+                balances(item).add(new CashCommand(accountId, CashCommand.HELD, currency, micros, 0)));
+        item.decision =
+                new RecoveryApi.DecideItem(item.id, ItemDecision.REVERSE, Optional.empty(), booked.decision.reason());
+        item.decidedBy = booked.decidedBy;
+        items.move(item, ItemState.REVERSING);
     }
 
     /** Takes the next step of each decided item. The outbox must be drained, so that no set-off is half done. */
@@ -215,8 +234,14 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     }
 
     private void send(OpenItem item, Sent sent, String purpose, long units) {
-        if (hooks.notesPayments()) {
-            Recovery.note(host, sql, Recovery.PAYMENT_NOTE, sent.cash.reference(), purpose, units, item.key());
+        if (hooks.notesPayments() || hooks.sharesReferences()) {
+            String key = OtherPayees.loggedKey(item);
+            EntryNote.Run run = hooks.notesPayments()
+                    ? EntryNote.Run.ofPayment(sent.cash.reference(), key, units, purpose)
+                    : EntryNote.Run.ofDeal(sent.cash.reference(), sent.cash.accountId(), key);
+            new EntryNote(key, "recovery", 0, 0)
+                    .texts(List.of(run))
+                    .forEach(text -> Recovery.note(host, sql, EntryNote.KIND, text));
         }
         host.enqueue(sql, TAG + item.id + " " + ApiJson.MAPPER.writeValueAsString(sent), sent.cash::sendTo);
     }

@@ -11,7 +11,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * What the recovery of payments needs to know of a service's deals. A deal's key is its kind and number, such as {@code loan 3}, if the
- * service {@link #notesPayments notes its payments}, and otherwise that of {@link #ofReference}.
+ * service {@link #notesPayments notes its payments} or {@link #sharesReferences shares references}, and otherwise that of {@link #ofReference}.
  */
 public interface DealHooks {
     /** The key of the deal whose payments have this reference. */
@@ -31,6 +31,14 @@ public interface DealHooks {
 
     /** Whether a payment's reference is its own number, so that a note in the log must name its deal. */
     default boolean notesPayments() {
+        return false;
+    }
+
+    /**
+     * Returns whether deals of several kinds send their numbers as references, so that a note in the log must name the kind. Payments without
+     * such a note keep the key of {@link #ofReference}.
+     */
+    default boolean sharesReferences() {
         return false;
     }
 

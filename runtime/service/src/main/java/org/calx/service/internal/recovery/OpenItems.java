@@ -47,9 +47,7 @@ public record OpenItems(Transaction sql) {
     /** Takes all present differences of a kind, and closes the items of those that have vanished. */
     public void replace(String kind, List<Difference> differences) {
         Set<String> keys = differences.stream().map(Difference::key).collect(Collectors.toSet());
-        open(kind).stream()
-                .filter(item -> !keys.contains(item.key()))
-                .forEach(item -> close(item, "the difference has gone"));
+        open(kind).stream().filter(item -> !keys.contains(item.key())).forEach(this::closeVanished);
         differences.forEach(this::reportOnce);
     }
 
@@ -95,6 +93,18 @@ public record OpenItems(Transaction sql) {
     /** Notes that the store relies on one of an item's lost holds again, so that no decision releases it. */
     public void adoptHold(OpenItem item, CashCommand hold) {
         new DealBalances(sql, item.key()).add(hold.withMicros(-hold.micros()));
+    }
+
+    /** Returns whether an operator has dismissed a difference with the same kind, key and data. */
+    public boolean isDismissed(Difference difference) {
+        return TABLE.select(sql, "item_key = ? AND kind = ?", difference.key(), difference.kind()).stream()
+                .filter(item -> item.decision != null && item.decision.decision() == RecoveryApi.ItemDecision.DISMISS)
+                .anyMatch(item -> item.difference.data().equals(difference.data()));
+    }
+
+    /** Ends an item whose difference has gone without a decision. */
+    public void closeVanished(OpenItem item) {
+        close(item, "the difference has gone");
     }
 
     /** Ends an item. */

@@ -13,6 +13,8 @@ import org.calx.support.Money;
  * @param item that of the deal's payments
  */
 record OtherPayees(Transaction sql, OpenItem item) {
+    private static final String KEY_START = "payees-";
+
     /** Less than this is the rounding of a payment that was repeated in other parts. */
     private static final long MIN_DEBT_MICROS = Currency.MICROS / 100;
 
@@ -25,6 +27,11 @@ record OtherPayees(Transaction sql, OpenItem item) {
         CashCommand other(long micros) {
             return new CashCommand(paid.accountId(), otherPayeeId, paid.currency(), micros, paid.reference());
         }
+    }
+
+    /** Returns the key under which the log names an item's corrections. Those between two payees belong to the deal that has paid. */
+    static String loggedKey(OpenItem item) {
+        return item.key().startsWith(KEY_START) ? item.difference.deal() : item.key();
     }
 
     /** Lets such payments count for a command, as far as the lost payments to its own payee do not cover it. */
@@ -70,7 +77,7 @@ record OtherPayees(Transaction sql, OpenItem item) {
         if (micros < MIN_DEBT_MICROS) {
             return;
         }
-        String key = "payees-" + passed.accountId() + "-" + passed.toAccountId() + " " + passed.reference();
+        String key = KEY_START + passed.accountId() + "-" + passed.toAccountId() + " " + passed.reference();
         DealBalances debt = new DealBalances(sql, key);
         debt.add(passed.held().withMicros(micros));
         debt.add(passed.withMicros(micros));

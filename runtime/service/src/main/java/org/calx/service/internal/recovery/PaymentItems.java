@@ -1,7 +1,6 @@
 package org.calx.service.internal.recovery;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +15,6 @@ import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
 import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
 import org.calx.service.internal.recovery.RecoveryApi.ItemState;
 import org.calx.service.method.ApiException;
-import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;
 
 /** Makes one open item of each deal's {@link LostMove}s, and takes the decisions on it. {@link Corrections} carries them out. */
@@ -28,40 +26,36 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
 
     /** Takes all lost notes, oldest first. */
     void report(Transaction sql, List<LostNote> notes) {
-        // A note precedes its payment, unless it had to be sent again.
-        Map<Long, LostNote> purposes = new HashMap<>();
-        notes.reversed().stream()
-                .filter(note -> Recovery.PAYMENT_NOTE.equals(note.word(0)))
-                .forEach(note -> purposes.put(note.number(1), note));
         Map<String, List<LostMove>> deals = new LinkedHashMap<>();
         UnaryOperator<CashCommand> redirection = hooks.redirection(notes);
+        List<NamedMove> named = NamedMove.among(notes);
+        List<String> keys = new DealKeys(host, hooks, sql).ofMoves(named);
+        for (int index = 0; index < named.size(); index++) {
+            String key = keys.get(index);
+            deals.computeIfAbsent(key, _ -> new ArrayList<>()).add(count(sql, key, named.get(index), redirection));
+        }
         for (LostNote note : notes) {
             switch (note.word(0)) {
-                case Recovery.PAYMENT_NOTE -> purposes.put(note.number(1), note);
-                case LostMove.NOTE -> add(sql, note, purposes, redirection, deals);
                 case "earlier_sums" -> deals.putIfAbsent(DealBalances.ofAccount(note.id(1)), new ArrayList<>());
                 case SHORT_HOLD -> dismissedShortDeals(sql).forEach(key -> deals.putIfAbsent(key, new ArrayList<>()));
                 default -> {}
             }
         }
         deals.forEach((key, moves) -> open(sql, key, moves));
-        notes.stream()
-                .filter(note -> LostMove.NOTE.equals(note.word(0)))
-                .forEach(note -> addOtherPayee(sql, noted(note), redirection));
+        for (int index = 0; index < named.size(); index++) {
+            addOtherPayee(sql, keys.get(index), named.get(index).noted(), redirection);
+        }
     }
 
-    private static LostMove.Noted noted(LostNote note) {
-        return ApiJson.MAPPER.readValue(note.rest(1), LostMove.Noted.class);
-    }
-
-    private void addOtherPayee(Transaction sql, LostMove.Noted noted, UnaryOperator<CashCommand> redirection) {
+    private void addOtherPayee(
+            Transaction sql, String key, LostMove.Noted noted, UnaryOperator<CashCommand> redirection) {
         CashCommand sold = noted.cash();
         CashCommand unsold = redirection.apply(sold);
         if (sold.equals(unsold) || sold.isRelease() || unsold.isRelease() || noted.witness() == Witness.STORE) {
             return;
         }
         OpenItems items = new OpenItems(sql);
-        items.find(Recovery.PAYMENTS, keyOf(sql, sold)).ifPresent(item -> {
+        items.find(Recovery.PAYMENTS, key).ifPresent(item -> {
             item.payeeChoices.add(
                     noted.witness() == Witness.LOG
                             ? new OtherPayees.Choice(sold, unsold.toAccountId())
@@ -76,39 +70,27 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                 .filter(key -> new OpenItems(sql).find(Recovery.PAYMENTS, key).isEmpty());
     }
 
-    private void add(
-            Transaction sql,
-            LostNote note,
-            Map<Long, LostNote> purposes,
-            UnaryOperator<CashCommand> redirection,
-            Map<String, List<LostMove>> deals) {
-        LostMove.Noted noted = noted(note);
+    /** Counts a lost movement in its deal's balances, and returns it as its item keeps it. */
+    private LostMove count(Transaction sql, String key, NamedMove named, UnaryOperator<CashCommand> redirection) {
+        LostMove.Noted noted = named.noted();
         CashCommand cash = noted.witness() == Witness.ARCHIVE ? redirection.apply(noted.cash()) : noted.cash();
-        Optional<LostNote> named = Optional.ofNullable(purposes.get(cash.reference()));
-        String key = named.map(found -> found.rest(4)).orElseGet(() -> keyOf(sql, cash));
         LostMove move = new LostMove(
                 cash,
                 noted.witness(),
-                note.timeNs(),
-                named.map(found -> found.word(2)).orElse(""),
-                named.map(found -> found.number(3)).orElse(0L));
-        deals.computeIfAbsent(key, _ -> new ArrayList<>()).add(move);
+                named.timeNs(),
+                named.run().map(EntryNote.Run::purpose).orElse(""),
+                named.run().map(EntryNote.Run::units).orElse(0L));
         if (move.witness() == Witness.LOG) {
             new DealBalances(sql, key).add(cash);
             host.link(sql, noted.events(), purposeOf(move), hooks.name(sql, key, accounts(List.of(cash))));
         } else if (move.witness() == Witness.STORE) {
             new DealBalances(sql, key).add(cash.withMicros(-cash.micros()));
         }
+        return move;
     }
 
     static String purposeOf(LostMove move) {
         return move.purpose().isEmpty() ? UNKNOWN_PURPOSE : move.purpose().toLowerCase(Locale.ROOT);
-    }
-
-    String keyOf(Transaction sql, CashCommand cash) {
-        return hooks.notesPayments()
-                ? host.dealOf(sql, cash.reference()).orElse(DealBalances.ofAccount(cash.accountId()))
-                : DealHooks.ofReference(cash.reference());
     }
 
     /** A second loss opens a decided item again. */

@@ -5,12 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import org.calx.api.internal.env.Environment;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
 import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
@@ -35,8 +34,8 @@ public final class Recovery {
     /** The kind of the items with a lost exchange for physical. */
     public static final String EXCHANGE = "exchange";
 
-    /** The kind of note that gives a payment's reference, purpose, units and deal. */
-    public static final String PAYMENT_NOTE = "payment";
+    /** The kind of the items with a deal whose records disagree. */
+    public static final String AUDIT = "audit";
 
     /** The kind of note that books all payments which the log has and the store lacks. */
     private static final String BOOK_PAYMENTS = "book_payments";
@@ -55,6 +54,7 @@ public final class Recovery {
     private final List<Consumer<Transaction>> comparisons = new ArrayList<>();
     private Consumer<Consumer<Transaction>> transactions;
     private DealHooks hooks = new StoredDeals(Currency.USD);
+    private Optional<Auditor> auditor = Optional.empty();
     private boolean isDeclared;
     private boolean hasRead;
     private boolean isPrompted;
@@ -133,6 +133,37 @@ public final class Recovery {
         return hooks;
     }
 
+    /** Sets who audits the service while it works. */
+    public void useAuditor(Auditor own) {
+        auditor = Optional.of(own);
+    }
+
+    /**
+     * Audits the whole service at once, for tests and simulators. An account with a command in flight is not compared with the exchange.
+     *
+     * @return one sentence for each difference; none for a service without journals
+     */
+    public List<String> auditAll() {
+        return auditor.map(Auditor::checkAll).orElse(List.of());
+    }
+
+    /** Takes note that an item has begun or ceased to freeze a deal. */
+    public void onFreezeChanged(Transaction sql) {
+        isNeeded = true;
+        host.releaseWaiting(sql);
+    }
+
+    /** Returns whether the exchange may have changed an account's hold by a command whose result is not stored yet. */
+    public boolean awaitsResult(Transaction sql, int accountId) {
+        return host.inFlight(sql).stream().anyMatch(cash -> cash.accountId() == accountId);
+    }
+
+    /** Has the exchange return what it holds too much of a booked item's account, or hold what it lacks. A new item shows the progress. */
+    public void alignHold(Transaction sql, OpenItem booked, Map<Currency, Long> surplusMicros) {
+        isNeeded = true;
+        new Corrections(host, hooks, sql).alignHold(booked, surplusMicros);
+    }
+
     /** Sets the remedy of a kind. Without one, a decision only closes the item. */
     public void onDecision(String kind, Remedy remedy) {
         remedies.put(kind, remedy);
@@ -162,6 +193,20 @@ public final class Recovery {
             String text = LostNote.of(0, kind, words).text();
             host.enqueue(sql, NOTE_TAG + text, commands -> commands.logNote(text));
         }
+    }
+
+    /** Logs to which entry the following payments belong. */
+    public void noteEntry(Transaction sql, EntryNote entry, List<EntryNote.Run> runs) {
+        entry.texts(runs).forEach(text -> note(sql, EntryNote.KIND, text));
+    }
+
+    /** For the runtime: the log has lost a stored payment, and with it the note that named its deal. */
+    public void onUnlogged(Transaction sql, long paymentId, CashCommand cash) {
+        host.dealOf(sql, paymentId).filter(_ -> hooks.sharesReferences()).ifPresent(deal -> new EntryNote(
+                        deal, "unlogged", 0, 0)
+                .texts(List.of(EntryNote.Run.ofDeal(cash.reference(), cash.accountId(), deal)))
+                .forEach(text -> LostNote.of(0, EntryNote.KIND, text).store(sql, LostNote.ANY_SERVICE)));
+        LostMove.note(0, LostMove.Witness.STORE, cash, CashEvents.Place.NONE).store(sql, LostNote.ANY_SERVICE);
     }
 
     /** Has the service book the payments that the log has and its store lacks, as far as it has found them. For another process. */
@@ -195,13 +240,13 @@ public final class Recovery {
 
     /** Why a customer cannot change a frozen deal. */
     public static String frozenText(String deal) {
-        return deal + " is frozen until the operator has settled it, because the venue has lost a part of its records";
+        return deal + " is frozen until the operator has settled it, because its records disagree";
     }
 
     /** For the runtime: rejects a call that would change a frozen deal. */
     public void requireUnfrozen(String method, JsonNode params) {
         for (String key : isNeeded ? hooks.changedBy(method, params) : List.<String>of()) {
-            transact(sql -> new OpenItems(sql).find(PAYMENTS, key))
+            transact(sql -> new OpenItems(sql).find(AUDIT, key).or(() -> new OpenItems(sql).find(PAYMENTS, key)))
                     .filter(OpenItem::freezes)
                     .ifPresent(item -> {
                         throw hooks.frozenError().because(frozenText(item.difference.deal()));
@@ -220,13 +265,19 @@ public final class Recovery {
         return hasRead;
     }
 
-    /** For the runtime: whether commands need {@link #mustWait} and {@link #setOff}. */
+    /** For the runtime: whether commands must pass the {@link #gate}. */
     public boolean isNeeded() {
         return isNeeded;
     }
 
-    /** For the runtime: takes lost notes, and carries out decisions. Returns the work done. */
+    /** For the runtime: takes lost notes, carries out decisions and audits. Returns the work done, which excludes the audit. */
     public int doWork(long nowNs) {
+        int work = advanceItems(nowNs);
+        auditor.ifPresent(own -> own.checkSlice(nowNs - Environment.skippedNs()));
+        return work;
+    }
+
+    private int advanceItems(long nowNs) {
         boolean isDue = isNeeded && host.isDrained() && (isPrompted || nowNs - roundNs >= ROUND_NS);
         if (hasRead && !isDue) {
             return 0;
@@ -248,8 +299,9 @@ public final class Recovery {
             return sql.number("SELECT COUNT(*) FROM calx_deal_balance")
                             + OpenItems.TABLE.count(
                                     sql,
-                                    "is_open = ? AND kind IN (?, ?, ?, ?)",
+                                    "is_open = ? AND kind IN (?, ?, ?, ?, ?)",
                                     true,
+                                    AUDIT,
                                     PAYMENTS,
                                     EXCHANGE,
                                     ClosedAccounts.PAYER,
@@ -261,26 +313,9 @@ public final class Recovery {
         return host.isDrained() ? 0 : 1;
     }
 
-    /** For the runtime: whether a payment belongs to a frozen deal. Holds go on, so that what runs can renew. */
-    public boolean mustWait(Transaction sql, Set<String> frozen, CashCommand cash) {
-        return !cash.isHold() && keys(sql, cash).anyMatch(frozen::contains);
-    }
-
-    /** For the runtime: what is left of a command after the part that has moved already; empty if it stays as it is. */
-    public Optional<CashCommand> setOff(Transaction sql, Set<String> frozen, String tag, CashCommand cash) {
-        List<String> keys = keys(sql, cash).toList();
-        new OpenItems(sql).find(PAYMENTS, keys.getFirst()).ifPresent(item -> new OtherPayees(sql, item).cover(cash));
-        Optional<CashCommand> rest = keys.stream()
-                .filter(key -> !frozen.contains(key))
-                .flatMap(key -> new DealBalances(sql, key).setOff(tag, cash).stream())
-                .findFirst();
-        return new ClosedAccounts(sql)
-                .replace(tag, keys.getFirst(), rest.orElse(cash))
-                .or(() -> rest);
-    }
-
-    private Stream<String> keys(Transaction sql, CashCommand cash) {
-        return Stream.of(new PaymentItems(host, hooks).keyOf(sql, cash), DealBalances.ofAccount(cash.accountId()));
+    /** For the runtime: returns what holds back and reduces the next batch of commands. */
+    public PaymentGate gate(Transaction sql) {
+        return new PaymentGate(host, hooks, sql);
     }
 
     /** For the runtime: takes the result of each command in the outbox. */
@@ -310,7 +345,8 @@ public final class Recovery {
                 .toList();
     }
 
-    <T> T transact(Function<Transaction, T> work) {
+    /** Runs work in one of the service's own transactions. */
+    public <T> T transact(Function<Transaction, T> work) {
         List<T> result = new ArrayList<>();
         transactions.accept(sql -> result.add(work.apply(sql)));
         return result.getFirst();

@@ -1,5 +1,6 @@
 package org.calx.service.internal.recovery;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
@@ -30,6 +31,12 @@ public interface RecoveryHost {
 
     /** The kind and number of the deal of a stored payment. */
     Optional<String> dealOf(Transaction sql, long paymentId);
+
+    /** Returns the kind and number of the deal whose held cash a stored payment takes. */
+    Optional<String> payingDeal(Transaction sql, long paymentId);
+
+    /** Returns the holds and payments that may have been sent, and whose results are not stored yet. */
+    List<CashCommand> inFlight(Transaction sql);
 
     /** Gives a movement without a stored payment the purpose that customers see. */
     void link(Transaction sql, CashEvents.Place events, String purpose, String deal);

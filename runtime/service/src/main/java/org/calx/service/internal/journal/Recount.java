@@ -1,0 +1,56 @@
+package org.calx.service.internal.journal;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.calx.model.Currency;
+
+/** Adds up a deal's entries, apart from the stored balances. Each entry is read once, so an old deal costs no more than a new one. */
+final class Recount {
+    private static final int MAX_ENTRIES_PER_STEP = 200;
+
+    private final DealId deal;
+    private final Map<Key, Long> sumsMicros = new LinkedHashMap<>();
+    private long lastEntryId;
+
+    private record Key(Pocket pocket, Currency currency) {}
+
+    Recount(DealId deal) {
+        this.deal = deal;
+    }
+
+    /** Reads a bounded number of further entries, and returns whether it has reached the journal's end. */
+    boolean advance(JournalStore store) {
+        List<PostedEntry> entries = store.of(deal, lastEntryId, MAX_ENTRIES_PER_STEP);
+        for (PostedEntry posted : entries) {
+            for (Leg leg : posted.entry().legs()) {
+                add(leg.from(), posted.entry().currency(), -leg.micros());
+                add(leg.to(), posted.entry().currency(), leg.micros());
+            }
+            lastEntryId = posted.id();
+        }
+        return entries.size() < MAX_ENTRIES_PER_STEP;
+    }
+
+    /** Reads all further entries, and returns this recount. */
+    Recount finish(JournalStore store) {
+        boolean isComplete = false;
+        while (!isComplete) {
+            isComplete = advance(store);
+        }
+        return this;
+    }
+
+    /** Returns the balance of each pocket that the deal has ever used. */
+    List<Balance> balances() {
+        return sumsMicros.entrySet().stream()
+                .map(sum -> new Balance(sum.getKey().pocket(), sum.getKey().currency(), sum.getValue()))
+                .toList();
+    }
+
+    private void add(Pocket pocket, Currency currency, long micros) {
+        if (deal.equals(pocket.deal())) {
+            sumsMicros.merge(new Key(pocket, currency), micros, Long::sum);
+        }
+    }
+}
