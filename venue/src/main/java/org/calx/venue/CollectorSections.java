@@ -6,8 +6,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.calx.app.config.ConfigFile;
 import org.calx.support.internal.proxy.ProxySetting;
-import org.calx.venue.internal.LiveMark;
 import org.calx.venue.internal.collect.CollectorSettings;
+import org.calx.venue.internal.folder.LiveMark;
 
 /** The collectors of {@code venue.conf}. */
 final class CollectorSections {

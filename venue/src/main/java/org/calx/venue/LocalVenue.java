@@ -16,10 +16,10 @@ import org.calx.app.config.CalendarFile;
 import org.calx.operations.OperatorError;
 import org.calx.operations.calendar.MarketSessions;
 import org.calx.operations.manual.OperatorClient;
-import org.calx.venue.internal.FoundingOperator;
-import org.calx.venue.internal.LossMark;
-import org.calx.venue.internal.Roster;
-import org.calx.venue.internal.SessionKeys;
+import org.calx.venue.internal.folder.Roster;
+import org.calx.venue.internal.keys.FoundingOperator;
+import org.calx.venue.internal.restore.LossMark;
+import org.calx.venue.internal.settings.SessionKeys;
 import org.calx.venue.internal.upgrade.Handover;
 
 /** All that {@code calx up} does with a folder: it starts the nodes, opens a new venue, starts the rest, and supervises until closed. */

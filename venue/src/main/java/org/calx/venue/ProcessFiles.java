@@ -21,17 +21,17 @@ import org.calx.cluster.IdleMode;
 import org.calx.service.internal.facts.AccountFacts;
 import org.calx.service.internal.facts.CardPayers;
 import org.calx.venue.Deployment.Admin;
-import org.calx.venue.internal.HostCertificates;
-import org.calx.venue.internal.Isolation;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.LogHold;
-import org.calx.venue.internal.LostStores;
-import org.calx.venue.internal.OwnProvider;
-import org.calx.venue.internal.PrometheusTargets;
-import org.calx.venue.internal.Roster;
-import org.calx.venue.internal.RuleFile;
-import org.calx.venue.internal.Standbys;
-import org.calx.venue.internal.Upkeep;
+import org.calx.venue.internal.backup.LogHold;
+import org.calx.venue.internal.folder.Isolation;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.Roster;
+import org.calx.venue.internal.folder.RuleFile;
+import org.calx.venue.internal.folder.Standbys;
+import org.calx.venue.internal.keys.HostCertificates;
+import org.calx.venue.internal.restore.LostStores;
+import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.settings.Upkeep;
+import org.calx.venue.internal.status.PrometheusTargets;
 
 /**
  * The configuration of each process, derived from {@code venue.conf} into the folder {@code run}. They are the files that each command

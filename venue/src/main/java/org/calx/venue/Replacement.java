@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.Deployment.Admin;
-import org.calx.venue.internal.Standbys;
+import org.calx.venue.internal.folder.Standbys;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.SavedStores;
 

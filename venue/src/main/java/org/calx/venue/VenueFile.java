@@ -23,9 +23,9 @@ import org.calx.support.internal.keys.StoreCipher;
 import org.calx.support.internal.limits.Limits;
 import org.calx.support.internal.proxy.ProxySetting;
 import org.calx.support.internal.reads.ReadLog;
-import org.calx.venue.internal.CalendarKeys;
-import org.calx.venue.internal.OwnProvider;
-import org.calx.venue.internal.Upkeep;
+import org.calx.venue.internal.settings.CalendarKeys;
+import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.settings.Upkeep;
 
 /** Reads and checks {@code venue.conf}; {@code docs/operating/venue-conf.md} describes it. */
 public final class VenueFile {

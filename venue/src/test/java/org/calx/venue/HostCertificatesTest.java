@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.calx.app.config.HostPort;
 import org.calx.support.internal.tls.HostKeys;
 import org.calx.support.internal.tls.HostTls;
-import org.calx.venue.internal.HostCertificates;
-import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.folder.Inventory;
+import org.calx.venue.internal.keys.HostCertificates;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.consortium.internal.NodeFolder;
-import org.calx.consortium.internal.NodeLedger;
+import org.calx.consortium.internal.node.NodeFolder;
+import org.calx.consortium.internal.node.NodeLedger;
 import org.calx.table.TableFault;
 import picocli.CommandLine.Parameters;
 

@@ -16,11 +16,11 @@ import org.calx.service.store.StoreException;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
-import org.calx.venue.internal.AbandonedTail;
-import org.calx.venue.internal.ArchiveSettings;
-import org.calx.venue.internal.BackupSource;
-import org.calx.venue.internal.RestorePoint;
 import org.calx.venue.internal.archive.ArchiveReader;
+import org.calx.venue.internal.backup.BackupSource;
+import org.calx.venue.internal.backup.RestorePoint;
+import org.calx.venue.internal.restore.AbandonedTail;
+import org.calx.venue.internal.settings.ArchiveSettings;
 import picocli.CommandLine.Option;
 
 /** The options that open a backup file or choose a point of an archive. */

@@ -9,7 +9,7 @@ import org.calx.lab.LabException;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.JsonFile;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.upgrade.Launch;
 
 /**

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.consortium.Member.Role;
-import org.calx.consortium.internal.InProcessLedger;
+import org.calx.consortium.internal.node.InProcessLedger;
 import org.calx.report.Seeds;
 import org.calx.supervision.audit.Sha256;
 import org.junit.jupiter.api.Test;

@@ -28,7 +28,7 @@ import org.calx.consortium.Motion;
 import org.calx.consortium.Outcome;
 import org.calx.consortium.Recorded;
 import org.calx.consortium.Rejection;
-import org.calx.consortium.internal.InProcessLedger;
+import org.calx.consortium.internal.node.InProcessLedger;
 import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.service.Problem;
 import org.calx.service.ServiceHost;

@@ -13,7 +13,7 @@ import java.util.List;
 import org.calx.consortium.Hash;
 import org.calx.consortium.Member;
 import org.calx.consortium.MemberKey;
-import org.calx.consortium.internal.InProcessLedger;
+import org.calx.consortium.internal.node.InProcessLedger;
 import org.calx.finance.api.Investing.Holding;
 import org.calx.finance.api.Lending.LoanView;
 import org.calx.model.Currency;

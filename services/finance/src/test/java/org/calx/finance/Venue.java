@@ -27,7 +27,7 @@ import org.calx.api.client.OrderRequest;
 import org.calx.api.client.SigningKey;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.consortium.MemberKey;
-import org.calx.consortium.internal.InProcessLedger;
+import org.calx.consortium.internal.node.InProcessLedger;
 import org.calx.consortium.venue.ConsortiumProvider;
 import org.calx.finance.api.Lending.LoanView;
 import org.calx.finance.state.Books;

@@ -32,12 +32,12 @@ import org.calx.venue.RegisteredService;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.BackupSource;
-import org.calx.venue.internal.Inventory;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.LossMark;
-import org.calx.venue.internal.RestorePoint;
-import org.calx.venue.internal.ServiceState;
+import org.calx.venue.internal.backup.BackupSource;
+import org.calx.venue.internal.backup.RestorePoint;
+import org.calx.venue.internal.folder.Inventory;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.ServiceState;
+import org.calx.venue.internal.restore.LossMark;
 
 /** Verifies a backup by replaying it, and makes a venue's folder from it. */
 public final class Restore {

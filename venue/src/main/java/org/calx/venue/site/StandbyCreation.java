@@ -23,7 +23,7 @@ import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.folder.Inventory;
 import org.calx.venue.internal.link.LinkClient;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -15,7 +15,7 @@ import org.calx.consortium.Hash;
 import org.calx.consortium.Ledger;
 import org.calx.consortium.Motion;
 import org.calx.consortium.Outcome;
-import org.calx.consortium.internal.NodeLedger;
+import org.calx.consortium.internal.node.NodeLedger;
 import org.calx.consortium.venue.Records.State;
 import org.calx.model.FixingStatus;
 import org.calx.service.Problem;

@@ -23,7 +23,7 @@ import org.calx.consortium.Motion;
 import org.calx.consortium.Outcome;
 import org.calx.consortium.Recorded;
 import org.calx.consortium.TreeHead;
-import org.calx.consortium.internal.InProcessLedger;
+import org.calx.consortium.internal.node.InProcessLedger;
 import org.calx.model.Currency;
 import org.calx.service.Peer;
 import org.calx.service.Problem;

@@ -18,7 +18,7 @@ import org.calx.venue.ServiceCheck;
 import org.calx.venue.VenueCreation;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueUpdate;
-import org.calx.venue.internal.FoundingOperator;
+import org.calx.venue.internal.keys.FoundingOperator;
 import org.junit.jupiter.api.Test;
 
 /** Released classes keep their package, so this rule follows dependencies from class to class. */
@@ -32,10 +32,11 @@ class VenueDefinitionRuleTest {
             ProcessFiles.class,
             FoundingOperator.class);
 
-    private static final Pattern OPERATION = Pattern.compile("org\\.calx\\.venue\\.("
-            + "LocalVenue|RunningVenue|Replacement|GatewayTurns|JavaCommand|SiteStart|VenueHealth"
-            + "|(backup|site|internal\\.[a-z]+)\\..*"
-            + "|internal\\.(Backup|Cold|Status|MetricsRelay|ClockGuard|IdleStores|HostShare|HostSync|WireGuard).*)");
+    private static final Pattern OPERATION = Pattern.compile(
+            "org\\.calx\\.venue\\.("
+                    + "LocalVenue|RunningVenue|Replacement|GatewayTurns|JavaCommand|SiteStart|VenueHealth"
+                    + "|(backup|site|internal\\.(?!age|backup|folder|keys|restore|settings|status)[a-z]+)\\..*"
+                    + "|internal\\.\\w+\\.(Backup|Cold|Status|MetricsRelay|ClockGuard|IdleStores|HostShare|HostSync|WireGuard).*)");
 
     private final JavaClasses module = new ClassFileImporter()
             .importUrl(VenueFile.class.getProtectionDomain().getCodeSource().getLocation());

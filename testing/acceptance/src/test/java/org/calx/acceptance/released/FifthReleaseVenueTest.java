@@ -15,7 +15,7 @@ import org.calx.consortium.Entry;
 import org.calx.consortium.Hash;
 import org.calx.consortium.LedgerJson;
 import org.calx.consortium.SignedEntry;
-import org.calx.consortium.internal.NodeFolder;
+import org.calx.consortium.internal.node.NodeFolder;
 import org.calx.consortium.internal.rules.Machine;
 import org.calx.consortium.internal.rules.Rows;
 import org.calx.testkit.client.TestClient;
@@ -81,7 +81,7 @@ class FifthReleaseVenueTest extends KilledVenueBase {
                 .isEqualTo(release.text("receipt.txt"));
 
         Constructor<?> open =
-                Class.forName("org.calx.consortium.internal.SqliteRows").getDeclaredConstructor(Path.class);
+                Class.forName("org.calx.consortium.internal.node.SqliteRows").getDeclaredConstructor(Path.class);
         open.setAccessible(true);
         try (AutoCloseable store = (AutoCloseable) open.newInstance(folder.resolve("data/ledger.db"))) {
             Rows rows = (Rows) store;

@@ -11,11 +11,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class TidyTest {
     private static final int MOST_LINES_OF_FILE = 400;
     private static final int MOST_LINES_OF_METHOD = 60;
+    private static final int MAX_CLASSES_IN_BARE_INTERNAL = 15;
     private static final String OFFENDERS = "testing/acceptance/src/test/resources/tidy/offenders.txt";
     private static final Set<String> PUBLIC_HOSTS = Set.of("maven.apache.org", "www.w3.org", "adoptium.net");
 
@@ -83,6 +85,16 @@ class TidyTest {
                 .distinct()
                 .toList();
         assertThat(silent).isEmpty();
+    }
+
+    @Test
+    void aLargeInternalPackageIsDividedBySubject() {
+        Map<String, Long> classes =
+                tree.files(name -> name.matches(".*/src/main/java/.*/internal/[A-Z]\\w*\\.java")).stream()
+                        .collect(Collectors.groupingBy(file -> tree.name(file.getParent()), Collectors.counting()));
+        assertThat(classes).isNotEmpty().allSatisfy((folder, count) -> assertThat(count)
+                .as("move the classes of %s to packages internal.<subject>", folder)
+                .isLessThanOrEqualTo(MAX_CLASSES_IN_BARE_INTERNAL));
     }
 
     @Test

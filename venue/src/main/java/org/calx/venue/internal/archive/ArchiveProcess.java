@@ -23,10 +23,10 @@ import org.calx.venue.Sites;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
-import org.calx.venue.internal.ArchiveSettings;
-import org.calx.venue.internal.ArchiveState;
-import org.calx.venue.internal.Inventory;
-import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.backup.ArchiveState;
+import org.calx.venue.internal.folder.Inventory;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.settings.ArchiveSettings;
 
 /**
  * Keeps the {@link Archiver} running while {@code calx up} runs. It is a process of its own, since closing a file in the venue's process

@@ -19,9 +19,9 @@ import org.calx.app.config.ConfigFile;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
-import org.calx.venue.internal.ArchiveSettings;
-import org.calx.venue.internal.BackupSource;
-import org.calx.venue.internal.RestorePoint;
+import org.calx.venue.internal.backup.BackupSource;
+import org.calx.venue.internal.backup.RestorePoint;
+import org.calx.venue.internal.settings.ArchiveSettings;
 
 /** Finds a point of an archive, and offers it as a backup. It changes nothing in the archive. */
 public final class ArchiveReader implements AutoCloseable {

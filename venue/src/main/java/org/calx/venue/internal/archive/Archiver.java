@@ -17,11 +17,11 @@ import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.ArchiveSettings;
-import org.calx.venue.internal.ArchiveState;
-import org.calx.venue.internal.ColdGaps;
-import org.calx.venue.internal.HeldFiles;
-import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.backup.ArchiveState;
+import org.calx.venue.internal.backup.ColdGaps;
+import org.calx.venue.internal.backup.HeldFiles;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.settings.ArchiveSettings;
 
 /** Writes a point every two seconds. The next chain's base is written beside the present chain, so the lag does not grow meanwhile. */
 public final class Archiver {

@@ -23,14 +23,14 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Manifest;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.ArchiveSettings;
-import org.calx.venue.internal.ArchiveState;
-import org.calx.venue.internal.ColdGaps;
-import org.calx.venue.internal.HeldFiles;
-import org.calx.venue.internal.Inventory;
-import org.calx.venue.internal.KeyFiles;
-import org.calx.venue.internal.Release;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.backup.ArchiveState;
+import org.calx.venue.internal.backup.ColdGaps;
+import org.calx.venue.internal.backup.HeldFiles;
+import org.calx.venue.internal.folder.Inventory;
+import org.calx.venue.internal.folder.Release;
+import org.calx.venue.internal.folder.Roster;
+import org.calx.venue.internal.keys.KeyFiles;
+import org.calx.venue.internal.settings.ArchiveSettings;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes one chain. After a failure, the next point has all that the failed one had. One thread at a time uses it. */

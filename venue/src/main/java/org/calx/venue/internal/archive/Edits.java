@@ -16,7 +16,7 @@ import java.util.List;
 import org.agrona.IoUtil;
 import org.calx.service.PrivateFiles;
 import org.calx.venue.backup.BackupFile;
-import org.calx.venue.internal.AgeFile;
+import org.calx.venue.internal.age.AgeFile;
 
 /**
  * The content of an archive's object: edits of a folder's files and then a text, compressed with zstd and encrypted with age. An edit is

@@ -16,8 +16,8 @@ import org.calx.service.PrivateFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.BackupSource;
-import org.calx.venue.internal.RestorePoint;
+import org.calx.venue.internal.backup.BackupSource;
+import org.calx.venue.internal.backup.RestorePoint;
 import org.calx.venue.site.LostCommands;
 
 /** Collects the commands after a restored point from timelines that continue each other, and the stores at the last one's end. */

@@ -21,7 +21,7 @@ import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.support.internal.s3.S3Client;
 import org.calx.support.internal.s3.S3Folder;
-import org.calx.venue.internal.ArchiveSettings;
+import org.calx.venue.internal.settings.ArchiveSettings;
 
 /** The folder or bucket of an archive's objects. Each appears whole or not at all. Thread-safe. */
 interface Shelf extends AutoCloseable {

@@ -25,8 +25,8 @@ import org.calx.service.store.StoreGroup;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.Inventory;
-import org.calx.venue.internal.LostStores;
+import org.calx.venue.internal.folder.Inventory;
+import org.calx.venue.internal.restore.LostStores;
 
 /** Follows the services' stores by their changed rows, as a second site does. */
 final class StoreChanges implements AutoCloseable {

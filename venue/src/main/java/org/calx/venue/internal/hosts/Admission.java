@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.calx.app.config.HostPort;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.HostCertificates;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Roster;
+import org.calx.venue.internal.keys.HostCertificates;
 import org.calx.venue.internal.link.LinkServer;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.venue.JavaCommand;
-import org.calx.venue.internal.Release;
+import org.calx.venue.internal.folder.Release;
 
 /**
  * Where a build is installed. A host never gets a program from another, only these paths.

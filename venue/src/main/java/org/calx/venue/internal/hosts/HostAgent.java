@@ -28,9 +28,9 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.HostSync;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.HostSync;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.link.LinkServer;
 
 /**

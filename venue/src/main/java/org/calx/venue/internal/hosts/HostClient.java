@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.calx.app.config.HostPort;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.link.LinkClient;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;

@@ -11,7 +11,7 @@ import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Backup;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.hosts.HostClient.Request;
 import org.calx.venue.internal.link.LinkServer;
 import org.calx.venue.internal.upgrade.Handover;

@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.Roster;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Takes a venue's other hosts to this build, one at a time, so that two always run. */

@@ -25,10 +25,10 @@ import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueUpdate;
-import org.calx.venue.internal.FoundingOperator;
-import org.calx.venue.internal.Isolation;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Isolation;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.Roster;
+import org.calx.venue.internal.keys.FoundingOperator;
 import org.calx.venue.internal.link.LinkClient;
 
 /** An operator's changes to the {@link Roster}. The running {@link HostAgent} passes them on. */

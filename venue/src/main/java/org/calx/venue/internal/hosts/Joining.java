@@ -20,7 +20,7 @@ import org.calx.service.PrivateFiles;
 import org.calx.support.AtomicFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.link.LinkClient;
 
 /** Makes a new host's folder from an invitation. The log follows at its first start, so that it is fresh. */

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.Roster;
 
 /** Follows the host in one place of the roster: its status and its files. It has its own thread, since that host may stall. */
 final class Peer implements AutoCloseable {

@@ -25,8 +25,8 @@ import org.calx.service.PrivateFiles;
 import org.calx.support.AtomicFile;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.HostShare;
-import org.calx.venue.internal.Roster;
+import org.calx.venue.internal.folder.HostShare;
+import org.calx.venue.internal.folder.Roster;
 
 /**
  * A host's copy of the {@link HostShare}, with a version of each file. The newest version wins. A deletion is never passed on, so a failing

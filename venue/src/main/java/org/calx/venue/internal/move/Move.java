@@ -33,10 +33,10 @@ import org.calx.venue.ServiceCheck;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.BackupSource;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.MoveRecord;
-import org.calx.venue.internal.ServiceState;
+import org.calx.venue.internal.backup.BackupSource;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.MoveRecord;
+import org.calx.venue.internal.folder.ServiceState;
 
 /**
  * Copies a venue's state, compares it and switches. One write of the {@link MoveRecord} is the switch: before it the originals count, and

@@ -16,8 +16,8 @@ import org.calx.service.store.Snapshot;
 import org.calx.service.store.Store;
 import org.calx.service.store.StoreException;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.DatabaseFacts;
-import org.calx.venue.internal.ServiceState;
+import org.calx.venue.internal.folder.ServiceState;
+import org.calx.venue.internal.status.DatabaseFacts;
 
 /** Copies every SQLite store to PostgreSQL, also those of services that are switched off. */
 final class StoreMove implements Part {

@@ -11,7 +11,7 @@ import org.calx.support.AtomicFile;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
-import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.folder.LiveMark;
 
 /** The one-time link of a new venue. Its file exists from the first start until the identity service has a user who is an operator. */
 public record ClaimLink(VenueFolder folder, Consumer<String> notices) {

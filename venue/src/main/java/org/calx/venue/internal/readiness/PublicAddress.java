@@ -20,7 +20,7 @@ import org.calx.support.internal.tls.TrustedCas;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.folder.LiveMark;
 
 /** Proves that a {@code page-url} reaches this very venue: it sends a challenge there, which only the venue's master key answers. */
 public record PublicAddress(VenueFolder folder) {

@@ -14,9 +14,9 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.KeyFiles;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.OwnProvider;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.keys.KeyFiles;
+import org.calx.venue.internal.settings.OwnProvider;
 
 /** Settings that put money or data at risk. Most are safe defaults that {@code calx init} writes today, and that older folders lack. */
 final class Risks {

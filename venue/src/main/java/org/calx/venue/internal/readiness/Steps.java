@@ -16,9 +16,9 @@ import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueSender;
-import org.calx.venue.internal.ArchiveState;
-import org.calx.venue.internal.OwnProvider;
+import org.calx.venue.internal.backup.ArchiveState;
 import org.calx.venue.internal.readiness.Check.State;
+import org.calx.venue.internal.settings.OwnProvider;
 
 /** The steps of opening a venue. A step is done when its effect can be seen. */
 record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchange) {

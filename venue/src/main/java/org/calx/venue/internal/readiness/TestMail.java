@@ -9,7 +9,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.service.mail.Mail;
 import org.calx.service.mail.Mailer;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.LiveMark;
+import org.calx.venue.internal.folder.LiveMark;
 
 /** Proves the mail settings of {@code venue.conf} by sending a mail. The proof ends when they change. */
 public final class TestMail {

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.Currency;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.OwnProvider;
 import org.calx.venue.internal.readiness.PublicAddress;
+import org.calx.venue.internal.settings.OwnProvider;
 
 /** The sections of {@code venue.conf} that the console shows and changes. A form's fields are named like the section's keys. */
 public enum Setting {

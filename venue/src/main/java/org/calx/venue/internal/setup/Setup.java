@@ -24,11 +24,11 @@ import org.calx.venue.VenueChange;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
-import org.calx.venue.internal.BackupSchedule;
-import org.calx.venue.internal.LiveMark;
-import org.calx.venue.internal.LostStores;
-import org.calx.venue.internal.OwnProvider;
+import org.calx.venue.internal.backup.BackupSchedule;
+import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.readiness.PublicAddress;
+import org.calx.venue.internal.restore.LostStores;
+import org.calx.venue.internal.settings.OwnProvider;
 
 /**
  * Takes a step for an operator whom the caller has verified. It holds no key: where a step needs commands, it returns them and leaves

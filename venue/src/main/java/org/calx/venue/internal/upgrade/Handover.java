@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.Release;
+import org.calx.venue.internal.folder.Release;
 
 /**
  * The state of a change of builds, in a file. Different releases read and write it, so its fields never change.

@@ -16,7 +16,7 @@ import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
-import org.calx.venue.internal.Release;
+import org.calx.venue.internal.folder.Release;
 
 /**
  * The build that runs a venue's {@code calx up}.

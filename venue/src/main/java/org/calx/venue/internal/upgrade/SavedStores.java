@@ -23,7 +23,7 @@ import org.calx.venue.JsonFile;
 import org.calx.venue.RegisteredService;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
-import org.calx.venue.internal.Inventory;
+import org.calx.venue.internal.folder.Inventory;
 
 /** Migrates the stores of stopped services, and keeps each SQLite store as it was until the upgrade has succeeded. */
 public final class SavedStores {

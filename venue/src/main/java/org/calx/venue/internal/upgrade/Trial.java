@@ -22,7 +22,7 @@ import org.calx.venue.VenuePorts;
 import org.calx.venue.VenueUpdate;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.ClockGuard;
+import org.calx.venue.internal.status.ClockGuard;
 
 /** Runs this build on a copy of a venue: one node in one process, on free ports, with stores of its own and cut off from the outside. */
 final class Trial {

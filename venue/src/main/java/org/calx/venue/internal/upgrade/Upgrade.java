@@ -35,9 +35,9 @@ import org.calx.venue.VenueUpdate;
 import org.calx.venue.backup.Backup;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
-import org.calx.venue.internal.FoundingOperator;
-import org.calx.venue.internal.Isolation;
-import org.calx.venue.internal.Release;
+import org.calx.venue.internal.folder.Isolation;
+import org.calx.venue.internal.folder.Release;
+import org.calx.venue.internal.keys.FoundingOperator;
 
 /** Brings a running or stopped venue to this build. It can be repeated: what is done already is left out. */
 public final class Upgrade implements AutoCloseable {

@@ -24,7 +24,7 @@ import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
-import org.calx.venue.internal.AbandonedTail;
+import org.calx.venue.internal.restore.AbandonedTail;
 
 /** Copies a venue's state as a snapshot of its disk would, and puts it back. Copies are kept in memory. */
 public final class Copies {

@@ -39,7 +39,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueUpdate;
-import org.calx.venue.internal.FoundingOperator;
+import org.calx.venue.internal.keys.FoundingOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.databind.json.JsonMapper;

@@ -10,7 +10,7 @@ import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
-import org.calx.venue.internal.AbandonedTail;
+import org.calx.venue.internal.restore.AbandonedTail;
 
 /** Takes a copy, and puts it back some hours later. Banks, cards, agents and customers remember those hours. */
 final class DataLoss {

@@ -1,0 +1,2 @@
+/** Makes a restored copy the live venue, and records what it has lost. */
+package org.calx.venue.internal.restore;

@@ -1,0 +1,2 @@
+/** The checks behind {@code calx status}, and their export to Prometheus. */
+package org.calx.venue.internal.status;
