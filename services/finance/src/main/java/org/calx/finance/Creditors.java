@@ -19,6 +19,7 @@ import org.calx.finance.internal.DefaultCase;
 import org.calx.finance.internal.lending.LoanSettlement;
 import org.calx.finance.internal.lending.UnitLoan;
 import org.calx.finance.internal.lending.UnitLoans;
+import org.calx.finance.internal.money.FinanceEntryType;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
@@ -143,35 +144,48 @@ record Creditors(Books books, DefaultCase open) {
                     .filter(debt -> debt.holderId == receipt.account())
                     .mapToLong(debt -> debt.dividendMicros)
                     .sum();
-            Pot own = cash.take(receipt.micros() - nettedMicros);
-            share(own, debt -> debt.holderId == receipt.account() ? unsecuredMicros(debt) : 0);
-            cash.add(own);
+            share(
+                    cash,
+                    receipt.micros() - nettedMicros,
+                    debt -> debt.holderId == receipt.account() ? unsecuredMicros(debt) : 0);
         }
-        share(cash, this::unsecuredMicros);
-        share(cash, debt -> debt.unpaidMicros);
+        share(cash, cash.micros(), this::unsecuredMicros);
+        share(cash, cash.micros(), debt -> debt.unpaidMicros);
     }
 
-    private void share(Pot cash, ToLongFunction<DefaultCase.Debt> claim) {
+    private void share(Pot cash, long maxMicros, ToLongFunction<DefaultCase.Debt> claim) {
+        long leftMicros = Math.clamp(maxMicros, 0, cash.micros());
         long totalMicros = secondRank().stream().mapToLong(claim).sum();
         for (DefaultCase.Debt debt : secondRank()) {
             long claimMicros = claim.applyAsLong(debt);
             if (claimMicros > 0) {
-                Pot part = cash.take(Money.share(Math.min(cash.micros(), totalMicros), claimMicros, totalMicros));
+                long micros = payDividend(
+                        debt, cash, Money.share(Math.min(leftMicros, totalMicros), claimMicros, totalMicros));
                 totalMicros -= claimMicros;
-                long micros = part.micros();
-                switch (debt.kind) {
-                    case LOAN -> new Foreclosure(books).payDividend(books.get(Facility.class, debt.documentId), part);
-                    case SOLD_RENT ->
-                        new Receivables(books).payDividend(books.get(Receivable.class, debt.documentId), part);
-                    case UNIT_LOAN ->
-                        new LoanSettlement(books, books.get(UnitLoan.class, debt.documentId)).receive(part);
-                    default -> books.cash.pay(Purpose.ESTATE, open.id, part, debt.holderId);
-                }
-                debt.dividendMicros += micros - part.micros();
-                debt.unpaidMicros -= micros - part.micros();
-                cash.add(part);
+                leftMicros -= micros;
+                debt.dividendMicros += micros;
+                debt.unpaidMicros -= micros;
             }
         }
+    }
+
+    /** Returns the micros that the creditor's deal has taken. */
+    private long payDividend(DefaultCase.Debt debt, Pot cash, long maxMicros) {
+        long beforeMicros = cash.micros();
+        switch (debt.kind) {
+            case LOAN ->
+                new Foreclosure(books).payDividend(books.get(Facility.class, debt.documentId), cash, maxMicros);
+            case SOLD_RENT ->
+                new Receivables(books).payDividend(books.get(Receivable.class, debt.documentId), cash, maxMicros);
+            case UNIT_LOAN ->
+                new LoanSettlement(books, books.get(UnitLoan.class, debt.documentId)).receive(cash, maxMicros);
+            default ->
+                books.post(
+                        FinanceEntryType.DEBT_PAYMENT,
+                        open,
+                        entry -> entry.pay(Purpose.ESTATE, cash, maxMicros, debt.holderId));
+        }
+        return beforeMicros - cash.micros();
     }
 
     /** What a foreclosure has written off stays on the list as unpaid. */

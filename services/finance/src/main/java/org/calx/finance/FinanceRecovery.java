@@ -11,18 +11,13 @@ import org.calx.finance.credit.Loans;
 import org.calx.finance.credit.Servicing;
 import org.calx.finance.delivery.Policies;
 import org.calx.finance.delivery.Policy;
-import org.calx.finance.delivery.Receivable;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.delivery.Swaps;
 import org.calx.finance.fund.Fund;
 import org.calx.finance.fund.Funds;
-import org.calx.finance.internal.DefaultCase;
-import org.calx.finance.internal.fx.FxDeal;
-import org.calx.finance.internal.fx.FxQuote;
 import org.calx.finance.internal.lending.LoanSettlement;
 import org.calx.finance.internal.lending.UnitLoan;
 import org.calx.finance.internal.lending.UnitLoans;
-import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Document;
@@ -30,6 +25,7 @@ import org.calx.finance.units.Offer;
 import org.calx.finance.units.UnitBid;
 import org.calx.finance.units.UnitBids;
 import org.calx.model.Currency;
+import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.LostMove;
@@ -41,20 +37,6 @@ import org.calx.service.store.Transaction;
 /** Books lost payments by repeating the requests behind them, each at its own time. */
 final class FinanceRecovery implements DealHooks {
     private static final System.Logger LOG = System.getLogger("org.calx.finance");
-
-    private static final List<Class<? extends Document>> DEALS = List.of(
-            Facility.class,
-            Receivable.class,
-            Policy.class,
-            Fund.class,
-            Pool.class,
-            DefaultCase.class,
-            Swap.class,
-            Offer.class,
-            UnitBid.class,
-            UnitLoan.class,
-            FxQuote.class,
-            FxDeal.class);
 
     private final FinanceService service;
     private final Currency currency;
@@ -89,10 +71,7 @@ final class FinanceRecovery implements DealHooks {
     }
 
     private static Optional<? extends Document> find(Books books, String key) {
-        return DEALS.stream()
-                .filter(type -> Books.kindOf(type).equals(DealHooks.kind(key)))
-                .findFirst()
-                .flatMap(type -> books.find(type, DealHooks.number(key)));
+        return new Deals(books).find(new DealId(DealHooks.kind(key), DealHooks.number(key)));
     }
 
     @Override

@@ -28,14 +28,15 @@ import org.calx.finance.delivery.Swaps;
 import org.calx.finance.fund.FundTrader;
 import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.DefaultCase;
-import org.calx.finance.internal.Purposes;
 import org.calx.finance.internal.fx.FxDesk;
 import org.calx.finance.internal.lending.LoanMarks;
 import org.calx.finance.internal.lending.UnitLoan;
 import org.calx.finance.internal.lending.UnitLoans;
+import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.pool.Pools;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
+import org.calx.finance.state.Document;
 import org.calx.finance.state.Settings;
 import org.calx.finance.units.UnitBids;
 import org.calx.finance.units.Units;
@@ -169,6 +170,12 @@ final class FinanceService implements NettedService {
     }
 
     @Override
+    public long resume(Transaction sql, long cursor) {
+        run(sql, books -> new Deals(books).openJournals());
+        return cursor;
+    }
+
+    @Override
     public void onActive() {
         traders.forEach(FundTrader::reset);
         gridLink.ifPresent(GridLink::reset);
@@ -270,8 +277,10 @@ final class FinanceService implements NettedService {
             case REDEMPTION -> new Funds(books).onPayout(held);
             default -> throw new IllegalStateException("nothing is held for " + held.purpose());
         }
-        books.cash.pay(
-                Purpose.RETURN, Purposes.subject(held.purpose()), held.documentId(), held.pot(), held.accountId());
+        Document deal = new Deals(books)
+                .find(Purposes.deal(held.purpose(), held.documentId()))
+                .orElseThrow();
+        books.postReturn(deal, held.pot(), held.accountId());
     }
 
     @Override

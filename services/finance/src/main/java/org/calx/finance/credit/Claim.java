@@ -2,7 +2,6 @@ package org.calx.finance.credit;
 
 import org.calx.finance.api.Lending.ClaimView;
 import org.calx.finance.state.Money;
-import org.calx.finance.state.Pot;
 
 /** A debt, in micros. */
 public final class Claim {
@@ -53,21 +52,15 @@ public final class Claim {
         accrued = 0;
     }
 
-    /** Takes what it can of the interest due out of a pot. */
-    Pot takeInterest(Pot pot) {
-        Pot paid = pot.take(interestDue);
-        interestDue -= paid.micros();
-        interestPaid += paid.micros();
-        return paid;
+    void onInterestPaid(long micros) {
+        interestDue -= micros;
+        interestPaid += micros;
     }
 
-    /** Takes what it can of the principal due out of a pot. */
-    Pot takePrincipal(Pot pot) {
-        Pot paid = pot.take(principalDue);
-        principalDue -= paid.micros();
-        outstanding -= paid.micros();
-        repaid += paid.micros();
-        return paid;
+    void onPrincipalPaid(long micros) {
+        principalDue -= micros;
+        outstanding -= micros;
+        repaid += micros;
     }
 
     void writeOff() {

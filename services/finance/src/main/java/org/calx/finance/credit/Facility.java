@@ -11,6 +11,7 @@ import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.LoanTerms;
 import org.calx.finance.deal.Loan;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
@@ -110,6 +111,11 @@ public final class Facility extends Document {
         /** The balance left by each repayment in part, by the months billed before it. Each starts a new annuity. */
         public TreeMap<Integer, Long> reducedMicros = new TreeMap<>();
 
+        /** The start of its current month. */
+        long billedToS() {
+            return Books.plusMonths(timeS, billedMonths);
+        }
+
         /** When its next instalment is due. */
         public long dueS() {
             return Books.plusMonths(timeS, billedMonths + 1);
@@ -132,6 +138,16 @@ public final class Facility extends Document {
         boolean isBreached() {
             return state == CovenantState.BREACHED || state == CovenantState.UNCURED;
         }
+    }
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return Map.of(
+                place("undrawn"), undrawn,
+                place("hedge_line"), lineCash,
+                place("reserve"), reserve,
+                place("swept"), swept,
+                place("bid"), bid);
     }
 
     @Override

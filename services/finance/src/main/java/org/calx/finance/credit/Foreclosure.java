@@ -6,6 +6,7 @@ import org.calx.finance.api.Common.ActWith;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
@@ -44,7 +45,7 @@ public record Foreclosure(Books books) {
         Books.require(bidder != loan.accountId, "the borrower cannot bid, but may still repay");
         Books.require(
                 micros >= loan.nextBidMicros(), "the lowest possible bid is " + Money.decimal(loan.nextBidMicros()));
-        books.cash.hold(Purpose.BID, loan.id, bidder, micros, 0);
+        books.cash.request(Purpose.BID, loan.id, bidder, micros, 0);
         return loan.id;
     }
 
@@ -52,9 +53,9 @@ public record Foreclosure(Books books) {
     public void onBid(Cash.Held held) {
         Facility loan = books.get(Facility.class, held.documentId());
         if (loan.isAtAuction() && held.pot().micros() >= loan.nextBidMicros()) {
-            books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.bid, loan.bidder);
+            books.postReturn(loan, loan.bid, loan.bidder);
             loan.bidder = held.accountId();
-            loan.bid.add(held.pot());
+            books.postDeposit(loan, held, loan.bid);
             loan.auctionEndsS = Math.max(loan.auctionEndsS, books.nowS + EXTENSION_S);
         }
     }
@@ -73,8 +74,10 @@ public record Foreclosure(Books books) {
 
     private void sell(Facility loan) {
         new Titles(books).pledgedTo(loan).forEach(title -> title.transfer(loan.bidder, "auction of loan " + loan.id));
-        new Servicing(books).apply(loan, loan.bid);
-        books.cash.pay(Purpose.BID, loan.id, loan.bid, loan.accountId);
+        books.post(FinanceEntryType.LOAN_PAYMENT, loan, entry -> {
+            new Servicing(books).payDue(entry, loan, loan.bid);
+            entry.payAll(Purpose.BID, loan.bid, loan.accountId);
+        });
         loan.isCollateralSold = loan.hasCrossDefault
                 && !loan.isDischarged
                 && loan.owedMicros() > 0
@@ -141,7 +144,13 @@ public record Foreclosure(Books books) {
 
     /** Pays what is due from a declared defaulter's cash. */
     public void payDividend(Facility loan, Pot pot) {
-        new Servicing(books).apply(loan, pot);
+        payDividend(loan, pot, pot.micros());
+    }
+
+    /** Pays what is due from a declared defaulter's cash, up to an amount. */
+    public void payDividend(Facility loan, Pot pot, long maxMicros) {
+        books.post(FinanceEntryType.LOAN_PAYMENT, loan, entry -> new Servicing(books)
+                .payDue(entry.upTo(maxMicros), loan, pot));
         new Servicing(books).closeIfPaid(loan);
     }
 

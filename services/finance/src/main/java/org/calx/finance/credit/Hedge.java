@@ -6,9 +6,9 @@ import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.deal.Fleet;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
-import org.calx.finance.state.Pot;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
 import org.calx.view.PositionView;
@@ -47,8 +47,11 @@ record Hedge(Books books, Facility loan) {
                 || books.cash.isMoving(loan.accountId)) {
             return;
         }
-        Pot cash = loan.lineCash.take(Math.min(shortfallMicros, unfinancedLossMicros()));
-        loan.line.draw(books.cash.pay(Purpose.HEDGE_LINE, loan.id, cash, loan.accountId));
+        long micros = Math.min(shortfallMicros, unfinancedLossMicros());
+        loan.line.draw(books.post(
+                FinanceEntryType.HEDGE_DRAW,
+                loan,
+                entry -> entry.pay(Purpose.HEDGE_LINE, loan.lineCash, micros, loan.accountId)));
     }
 
     /** The line falls due as the loss that it financed goes away: when prices fall back, or when a month expires and its rent has come in. */

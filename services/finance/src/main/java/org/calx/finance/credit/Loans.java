@@ -20,11 +20,12 @@ import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.api.Lending.RequestLoan;
 import org.calx.finance.delivery.Deliveries;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Periods;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
-import org.calx.finance.state.Pot;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.method.ApiException;
 import org.calx.service.store.Transaction;
@@ -87,7 +88,7 @@ public record Loans(Books books) {
     public long cancel(int borrower, long id) {
         Facility loan = borrowed(borrower, id);
         Books.require(loan.state == LoanState.REQUESTED || loan.state == LoanState.ACTIVE, "it is in default or over");
-        books.cash.pay(Purpose.RETURN, "loan", id, loan.undrawn, loan.counterparty);
+        books.postReturn(loan, loan.undrawn, loan.counterparty);
         new Servicing(books).closeIfPaid(loan);
         return id;
     }
@@ -110,7 +111,7 @@ public record Loans(Books books) {
         loan.titleIds = new Titles(books)
                 .pledgedTo(loan).stream().map(title -> title.id).toList();
         new LostCredit(books).note(loan);
-        books.cash.hold(
+        books.cash.request(
                 Purpose.FUNDING,
                 id,
                 lender,
@@ -125,8 +126,10 @@ public record Loans(Books books) {
         if (held.isAccepted() && loan.state == LoanState.REQUESTED) {
             loan.activate(books.nowS);
             loan.counterparty = held.accountId();
-            loan.undrawn = held.pot().take(Money.micros(loan.terms.commitment()));
-            loan.lineCash.add(held.pot());
+            books.post(FinanceEntryType.DEPOSIT, loan, entry -> {
+                entry.move(Purpose.FUNDING, held.pot(), Money.micros(loan.terms.commitment()), loan.undrawn);
+                entry.move(Purpose.FUNDING, held.pot(), Money.micros(loan.terms.hedgeLine()), loan.lineCash);
+            });
         }
     }
 
@@ -157,16 +160,18 @@ public record Loans(Books books) {
             new Servicing(books).openFirstMonth(loan, Deliveries.revenueMicros(books, loan.accountId));
         }
         loan.draw(micros, books.nowS);
-        Pot cash = loan.undrawn.take(micros);
-        loan.reserve.add(cash.take(loan.reserveShortfallMicros()));
-        books.cash.payDraw(loan.id, micros, cash, loan.accountId);
+        books.post(FinanceEntryType.LOAN_DRAW, loan, Periods.of(micros), entry -> {
+            long keptMicros = entry.move(
+                    Purpose.DRAW, loan.undrawn, Math.min(micros, loan.reserveShortfallMicros()), loan.reserve);
+            entry.pay(entry.label(Purpose.DRAW, micros), loan.undrawn, micros - keptMicros, loan.accountId);
+        });
     }
 
     /** Adds the borrower's cash to the reserve, where it counts for the breached ratio. */
     public long cure(int borrower, ActWith request) {
         Facility loan = active(borrower, request.id());
         Books.require(loan.checks.stream().anyMatch(Facility.Check::isBreached), "no covenant is breached");
-        books.cash.hold(Purpose.CURE, loan.id, borrower, Money.wholeCents("amount", request.amount()), 0);
+        books.cash.request(Purpose.CURE, loan.id, borrower, Money.wholeCents("amount", request.amount()), 0);
         return loan.id;
     }
 
@@ -176,7 +181,7 @@ public record Loans(Books books) {
         if (loan.state == LoanState.ACTIVE) {
             loan.months.get(Math.max(0, loan.months.size() - 2)).cureMicros +=
                     held.pot().micros();
-            loan.reserve.add(held.pot());
+            books.postDeposit(loan, held, loan.reserve);
             new Covenants(books, loan).retest();
         }
     }
@@ -198,7 +203,7 @@ public record Loans(Books books) {
         Servicing servicing = new Servicing(books);
         long lackingMicros = servicing.payoffMicros(loan) - loan.keptMicros();
         if (lackingMicros > 0) {
-            books.cash.hold(Purpose.PREPAYMENT, id, borrower, lackingMicros, 0);
+            books.cash.request(Purpose.PREPAYMENT, id, borrower, lackingMicros, 0);
         } else {
             servicing.accelerate(loan);
         }
@@ -211,7 +216,7 @@ public record Loans(Books books) {
         if (held.isAccepted() && loan.isOpen() && held.units() == Repayments.IN_PART) {
             new Repayments(books).apply(loan, held.pot());
         } else if (held.isAccepted() && loan.isOpen()) {
-            loan.swept.add(held.pot());
+            books.postDeposit(loan, held, loan.swept);
             new Servicing(books).accelerate(loan);
         }
     }

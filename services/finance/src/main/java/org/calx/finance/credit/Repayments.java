@@ -52,7 +52,7 @@ public record Repayments(Books books) {
         if (micros >= payoffMicros - loan.keptMicros()) {
             return new Loans(books).prepay(borrower, loan.id);
         }
-        books.cash.hold(Purpose.PREPAYMENT, loan.id, borrower, micros, IN_PART);
+        books.cash.request(Purpose.PREPAYMENT, loan.id, borrower, micros, IN_PART);
         return loan.id;
     }
 
@@ -68,8 +68,7 @@ public record Repayments(Books books) {
             long micros = Money.share(draw.balanceMicros, Math.min(pot.micros(), owedMicros), owedMicros);
             micros -= micros % Money.CENT_MICROS;
             if (micros > 0) {
-                loan.term.bill(
-                        Math.min(pot.micros() - micros, servicing.runningInterestMicros(loan, draw, micros)), micros);
+                loan.term.bill(servicing.chargeRunningInterest(loan, draw, micros, pot.micros() - micros), micros);
                 loan.reduce(draw, micros);
                 servicing.apply(loan, pot);
             }

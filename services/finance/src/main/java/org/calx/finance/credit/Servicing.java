@@ -6,11 +6,14 @@ import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.deal.Loan;
 import org.calx.finance.delivery.Deliveries;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Posting;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
+import org.calx.service.internal.journal.Period;
 
 /** Bills and collects loans. What is due is paid from swept revenue, then from the borrower's withdrawable cash, then from the reserve. */
 public record Servicing(Books books) {
@@ -29,12 +32,11 @@ public record Servicing(Books books) {
     private void advance(Facility loan) {
         if (loan.state == LoanState.ACTIVE) {
             if (books.nowS >= loan.drawsEndS()) {
-                books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.undrawn, loan.counterparty);
+                books.postReturn(loan, loan.undrawn, loan.counterparty);
             }
             if (Standing.isInDefault(books, loan.counterparty)) {
                 // The cash is needed for the lender's own debt, before others pay it.
-                books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.undrawn, loan.counterparty);
-                books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.lineCash, loan.counterparty);
+                endCommitments(loan);
             }
             bill(loan);
             new Hedge(books, loan).drawLine();
@@ -58,9 +60,12 @@ public record Servicing(Books books) {
         loan.collecting = false;
         if (loan.isOpen()) {
             apply(loan, held.pot());
-            loan.reserve.add(held.pot().take(loan.reserveShortfallMicros()));
-            loan.sweepDueMicros = Math.max(0, loan.sweepDueMicros - held.pot().micros());
-            loan.swept.add(held.pot());
+            books.post(FinanceEntryType.DEPOSIT, loan, entry -> {
+                entry.move(Purpose.COLLECTION, held.pot(), loan.reserveShortfallMicros(), loan.reserve);
+                long sweptMicros =
+                        entry.move(Purpose.COLLECTION, held.pot(), held.pot().micros(), loan.swept);
+                loan.sweepDueMicros = Math.max(0, loan.sweepDueMicros - sweptMicros);
+            });
             conclude(loan);
         }
     }
@@ -90,12 +95,7 @@ public record Servicing(Books books) {
             new Foreclosure(books).begin(loan);
         } else if (!loan.isTrapped()) {
             releaseSurplus(loan);
-            books.cash.pay(
-                    Purpose.RETURN,
-                    "loan",
-                    loan.id,
-                    loan.swept.take(loan.swept.micros() - loan.instalmentMicros()),
-                    loan.accountId);
+            returnToBorrower(loan, loan.swept, loan.swept.micros() - loan.instalmentMicros());
         }
     }
 
@@ -105,9 +105,20 @@ public record Servicing(Books books) {
             loan.reserveCheckedMonths = loan.months.size();
             long surplusMicros = loan.reserve.micros() - loan.terms.reserveMonths() * loan.instalmentMicros();
             if (surplusMicros > 0 && new Covenants(books, loan).passWithout(surplusMicros)) {
-                books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.reserve.take(surplusMicros), loan.accountId);
+                returnToBorrower(loan, loan.reserve, surplusMicros);
             }
         }
+    }
+
+    private void returnToBorrower(Facility loan, Pot pot, long micros) {
+        books.post(FinanceEntryType.RETURN, loan, entry -> entry.pay(Purpose.RETURN, pot, micros, loan.accountId));
+    }
+
+    private void endCommitments(Facility loan) {
+        books.post(FinanceEntryType.RETURN, loan, entry -> {
+            entry.payAll(Purpose.RETURN, loan.undrawn, loan.counterparty);
+            entry.payAll(Purpose.RETURN, loan.lineCash, loan.counterparty);
+        });
     }
 
     /** The loan's part of the borrower's new revenue is its share of the borrower's GPUs. @return that part */
@@ -187,18 +198,47 @@ public record Servicing(Books books) {
         loan.revenueSeenMicros = earlierRevenueMicros;
     }
 
-    private static void bill(Facility loan, Facility.Draw draw) {
+    private void bill(Facility loan, Facility.Draw draw) {
+        Period month = new Period(draw.billedToS(), draw.dueS(), draw.balanceMicros);
         Loan.Instalment instalment = loan.advance(draw);
-        loan.term.bill(Money.micros(instalment.interest()), Money.micros(instalment.redemption()));
+        long interestMicros = Money.micros(instalment.interest());
+        long principalMicros = Money.micros(instalment.redemption());
+        books.post(FinanceEntryType.INSTALMENT, loan, month, entry -> {
+            entry.charge("interest", loan.accountId, interestMicros, loan.counterparty);
+            entry.charge("principal", loan.accountId, principalMicros, loan.counterparty);
+        });
+        loan.term.bill(interestMicros, principalMicros);
         loan.months.getLast().instalmentsMicros += Money.micros(instalment.payment());
     }
 
     /** Overdue principal and the hedge line bear the loan's rate for each whole day, until a default. */
     private void accrue(Facility loan) {
         long days = Math.max(0, books.nowS - loan.accruedToS) / Books.DAY_S;
+        loan.term.accrue(chargeDailyInterest(loan, loan.term.principalDue, days));
+        loan.line.accrue(chargeDailyInterest(loan, loan.line.outstanding, days));
         loan.accruedToS += days * Books.DAY_S;
-        loan.term.accrue(Money.share(Money.times(loan.term.principalDue, loan.terms.rate()), days, YEAR_DAYS));
-        loan.line.accrue(Money.share(Money.times(loan.line.outstanding, loan.terms.rate()), days, YEAR_DAYS));
+    }
+
+    private long chargeDailyInterest(Facility loan, long principalMicros, long days) {
+        long micros = Money.share(Money.times(principalMicros, loan.terms.rate()), days, YEAR_DAYS);
+        Period period = new Period(loan.accruedToS, loan.accruedToS + days * Books.DAY_S, principalMicros);
+        return chargeInterest(loan, "daily_interest", period, micros);
+    }
+
+    /** Charges interest on a part of a draw for the elapsed part of its month, up to an amount. Returns the micros charged. */
+    long chargeRunningInterest(Facility loan, Facility.Draw draw, long principalMicros, long maxMicros) {
+        long micros = Math.min(maxMicros, runningInterestMicros(loan, draw, principalMicros));
+        return chargeInterest(
+                loan, "running_interest", new Period(draw.billedToS(), books.nowS, principalMicros), micros);
+    }
+
+    private long chargeInterest(Facility loan, String purpose, Period period, long micros) {
+        books.post(
+                FinanceEntryType.LOAN_INTEREST,
+                loan,
+                period,
+                entry -> entry.charge(purpose, loan.accountId, micros, loan.counterparty));
+        return micros;
     }
 
     /** What it takes to repay the loan now. */
@@ -216,7 +256,7 @@ public record Servicing(Books books) {
 
     /** The same for a part of one draw. */
     long runningInterestMicros(Facility loan, Facility.Draw draw, long principalMicros) {
-        long fromS = Books.plusMonths(draw.timeS, draw.billedMonths);
+        long fromS = draw.billedToS();
         return Money.share(
                 Money.times(principalMicros, loan.terms.rate()),
                 Math.max(0, books.nowS - fromS),
@@ -225,11 +265,12 @@ public record Servicing(Books books) {
 
     /** Makes everything due, ends the lender's commitments, and applies all cash that is kept for the loan. */
     void accelerate(Facility loan) {
-        loan.term.accrue(runningInterestMicros(loan));
+        for (Facility.Draw draw : loan.running().toList()) {
+            loan.term.accrue(chargeRunningInterest(loan, draw, draw.balanceMicros, Long.MAX_VALUE));
+        }
         loan.endSchedules();
         makeAllDue(loan);
-        books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.undrawn, loan.counterparty);
-        books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.lineCash, loan.counterparty);
+        endCommitments(loan);
         apply(loan, loan.swept);
         apply(loan, loan.reserve);
         closeIfPaid(loan);
@@ -242,24 +283,28 @@ public record Servicing(Books books) {
         }
     }
 
-    /** Pays what is due out of a pot: interest first, then the hedge line, then the term loan. */
+    /** Pays what is due out of a pot. */
     void apply(Facility loan, Pot pot) {
-        books.cash.pay(Purpose.INTEREST, loan.id, loan.line.takeInterest(pot), loan.counterparty);
-        payCreditor(loan, Purpose.INTEREST, loan.term.takeInterest(pot));
-        Pot repaidLine = loan.line.takePrincipal(pot);
-        if (loan.isLive()) {
-            loan.lineCash.add(repaidLine);
-        }
-        books.cash.pay(Purpose.HEDGE_LINE, loan.id, repaidLine, loan.counterparty);
-        payCreditor(loan, Purpose.PRINCIPAL, loan.term.takePrincipal(pot));
+        books.post(FinanceEntryType.LOAN_PAYMENT, loan, entry -> payDue(entry, loan, pot));
     }
 
-    private void payCreditor(Facility loan, Purpose purpose, Pot pot) {
-        if (loan.poolId == 0) {
-            books.cash.pay(purpose, loan.id, pot, loan.counterparty);
-        } else if (pot.micros() > 0) {
-            books.get(Pool.class, loan.poolId).collected.add(pot);
-        }
+    /** Adds the legs that pay what is due: interest first, then the hedge line, then the term loan. */
+    void payDue(Posting entry, Facility loan, Pot pot) {
+        Claim line = loan.line;
+        Claim term = loan.term;
+        line.onInterestPaid(entry.pay(Purpose.INTEREST, pot, line.interestDue, loan.counterparty));
+        term.onInterestPaid(payCreditor(entry, loan, Purpose.INTEREST, pot, term.interestDue));
+        line.onPrincipalPaid(
+                loan.isLive()
+                        ? entry.move(Purpose.HEDGE_LINE, pot, line.principalDue, loan.lineCash)
+                        : entry.pay(Purpose.HEDGE_LINE, pot, line.principalDue, loan.counterparty));
+        term.onPrincipalPaid(payCreditor(entry, loan, Purpose.PRINCIPAL, pot, term.principalDue));
+    }
+
+    private long payCreditor(Posting entry, Facility loan, Purpose purpose, Pot pot, long micros) {
+        return loan.poolId == 0
+                ? entry.pay(purpose, pot, micros, loan.counterparty)
+                : entry.move(purpose, pot, micros, books.get(Pool.class, loan.poolId).collected);
     }
 
     /** Closes a loan that has nothing owed or undrawn. @return whether it did */
@@ -277,9 +322,11 @@ public record Servicing(Books books) {
         loan.close(state);
         new Titles(books).pledgedTo(loan).forEach(title -> title.loanId = 0);
         new Liens(books).release(loan.lienId);
-        books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.lineCash, loan.counterparty);
-        books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.reserve, loan.accountId);
-        books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.swept, loan.accountId);
-        books.cash.pay(Purpose.RETURN, "loan", loan.id, loan.bid, loan.bidder);
+        books.post(FinanceEntryType.RETURN, loan, entry -> {
+            entry.payAll(Purpose.RETURN, loan.lineCash, loan.counterparty);
+            entry.payAll(Purpose.RETURN, loan.reserve, loan.accountId);
+            entry.payAll(Purpose.RETURN, loan.swept, loan.accountId);
+            entry.payAll(Purpose.RETURN, loan.bid, loan.bidder);
+        });
     }
 }

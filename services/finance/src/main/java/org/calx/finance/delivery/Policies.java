@@ -8,6 +8,8 @@ import org.calx.finance.api.Covering.PolicyTerms;
 import org.calx.finance.api.Covering.RequestPolicy;
 import org.calx.finance.api.Covering.ResidualPut;
 import org.calx.finance.api.Covering.SupplyCover;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Periods;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Market;
@@ -106,7 +108,7 @@ public record Policies(Books books) {
             throw ApiException.invalid("premium", "must be above 0");
         }
         books.addLimited(policy, holder);
-        books.cash.hold(Purpose.PREMIUM, policy.id, holder, policy.premiumMicros, 0);
+        books.cash.request(Purpose.PREMIUM, policy.id, holder, policy.premiumMicros, 0);
         return policy.id;
     }
 
@@ -114,7 +116,7 @@ public record Policies(Books books) {
     public void onPremium(Cash.Held held) {
         Policy policy = books.get(Policy.class, held.documentId());
         policy.state = held.isAccepted() ? DealState.OFFERED : DealState.CANCELLED;
-        policy.cash.add(held.pot());
+        books.postDeposit(policy, held, policy.cash);
     }
 
     /** Withdraws a request, and returns its premium. */
@@ -130,7 +132,7 @@ public record Policies(Books books) {
         Policy policy = books.get(Policy.class, id);
         Books.require(isWanted(policy), "it is not offered");
         Books.require(policy.accountId != insurer, "it is your own");
-        books.cash.hold(Purpose.COLLATERAL, id, insurer, Money.micros(policy.quote.collateral()), 0);
+        books.cash.request(Purpose.COLLATERAL, id, insurer, Money.micros(policy.quote.collateral()), 0);
         return id;
     }
 
@@ -150,8 +152,10 @@ public record Policies(Books books) {
         if (held.isAccepted() && isWanted(policy)) {
             policy.state = DealState.ACTIVE;
             policy.counterparty = held.accountId();
-            books.cash.pay(Purpose.PREMIUM, policy.id, policy.cash, policy.counterparty);
-            policy.cash.add(held.pot());
+            books.post(FinanceEntryType.POLICY_START, policy, entry -> {
+                entry.payAll(Purpose.PREMIUM, policy.cash, policy.counterparty);
+                entry.move(Purpose.COLLATERAL, held.pot(), held.pot().micros(), policy.cash);
+            });
             policy.terms
                     .supply()
                     .map(this::delivery)
@@ -180,7 +184,7 @@ public record Policies(Books books) {
         policy.countedGpuHours += gpuHours;
         policy.claimedGpuHours += gpuHours;
         long excessMicros = Math.max(0, indexMicros(delivery) - delivery.priceMicros);
-        claim(policy, gpuHours * Math.min(Money.micros(cover.cap()), Money.micros(cover.penalty()) + excessMicros));
+        claim(policy, gpuHours, Math.min(Money.micros(cover.cap()), Money.micros(cover.penalty()) + excessMicros));
         if (!delivery.running || policy.claimedGpuHours == cover.gpuHours()) {
             end(policy, DealState.ENDED, policy.counterparty);
         }
@@ -197,7 +201,7 @@ public record Policies(Books books) {
                 .or(() -> today() > expiry + FALLBACK_DAYS ? lastFixing(put, expiry) : Optional.empty())
                 .ifPresent(fixing -> {
                     long strikeMicros = Money.micros(put.strike());
-                    claim(policy, put.gpus() * (strikeMicros - Math.clamp(fixing.priceMicros(), 0, strikeMicros)));
+                    claim(policy, put.gpus(), strikeMicros - Math.clamp(fixing.priceMicros(), 0, strikeMicros));
                     end(policy, DealState.ENDED, policy.counterparty);
                 });
     }
@@ -208,13 +212,17 @@ public record Policies(Books books) {
                         .findFirst());
     }
 
-    private void claim(Policy policy, long micros) {
-        policy.paidMicros += books.cash.pay(Purpose.CLAIM, policy.id, policy.cash.take(micros), policy.accountId);
+    private void claim(Policy policy, long quantity, long priceMicros) {
+        policy.paidMicros += books.post(
+                FinanceEntryType.POLICY_CLAIM,
+                policy,
+                Periods.of(quantity),
+                entry -> entry.pay(Purpose.CLAIM, policy.cash, quantity * priceMicros, policy.accountId));
     }
 
     private void end(Policy policy, DealState state, int cashOwner) {
         policy.state = state;
-        books.cash.pay(Purpose.RETURN, "policy", policy.id, policy.cash, cashOwner);
+        books.postReturn(policy, policy.cash, cashOwner);
     }
 
     /** The mark of a month that has begun includes past days, which a claim does not depend on. */

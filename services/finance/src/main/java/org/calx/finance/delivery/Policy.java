@@ -1,9 +1,11 @@
 package org.calx.finance.delivery;
 
+import java.util.Map;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Covering.PolicyQuote;
 import org.calx.finance.api.Covering.PolicyTerms;
 import org.calx.finance.api.Covering.PolicyView;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
@@ -23,6 +25,11 @@ public final class Policy extends Document {
     public long countedGpuHours;
 
     public long claimedGpuHours;
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return Map.of(place("deposit"), cash);
+    }
 
     @Override
     public boolean isOpen() {

@@ -12,6 +12,8 @@ import org.calx.finance.api.FinanceErrors;
 import org.calx.finance.internal.Commitments;
 import org.calx.finance.internal.DefaultCase;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Periods;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Document;
@@ -118,7 +120,7 @@ public record Receivables(Books books) {
                 books.cash.allowanceMicros(receivable.accountId) >= receivable.faceMicros(),
                 "the seller's allowance no longer covers the face value");
         requireRoom(receivable);
-        books.cash.hold(Purpose.RECEIVABLE_PRICE, id, investor, receivable.priceMicros, 0);
+        books.cash.request(Purpose.RECEIVABLE_PRICE, id, investor, receivable.priceMicros, 0);
         return id;
     }
 
@@ -150,7 +152,11 @@ public record Receivables(Books books) {
             receivable.counterparty = held.accountId();
             receivable.paidBeforeMicros = paidMicros(receivable);
             assign(receivable);
-            books.cash.pay(Purpose.RECEIVABLE_PRICE, receivable.id, held.pot(), receivable.accountId);
+            books.post(
+                    FinanceEntryType.RECEIVABLE_SALE,
+                    receivable,
+                    Periods.of(receivable.faceMicros()),
+                    entry -> entry.payAll(Purpose.RECEIVABLE_PRICE, held.pot(), receivable.accountId));
         }
     }
 
@@ -219,8 +225,19 @@ public record Receivables(Books books) {
 
     /** Pays arrears from a declared defaulter's cash. */
     public void payDividend(Receivable sale, Pot pot) {
-        sale.collectedMicros += books.cash.pay(
-                Purpose.RECEIVABLE_PAYMENT, sale.id, pot.take(sale.collectableMicros()), sale.counterparty);
+        payDividend(sale, pot, pot.micros());
+    }
+
+    /** Pays arrears from a declared defaulter's cash, up to an amount. */
+    public void payDividend(Receivable sale, Pot pot, long maxMicros) {
+        payInvestor(sale, pot, Math.min(maxMicros, sale.collectableMicros()));
+    }
+
+    private void payInvestor(Receivable sale, Pot pot, long micros) {
+        sale.collectedMicros += books.post(
+                FinanceEntryType.RECEIVABLE_PAYMENT,
+                sale,
+                entry -> entry.pay(Purpose.RECEIVABLE_PAYMENT, pot, micros, sale.counterparty));
     }
 
     /** Ends the recourse to a seller whose declared default has left arrears unpaid. */
@@ -294,8 +311,7 @@ public record Receivables(Books books) {
     public void onPayment(Cash.Held held) {
         Receivable receivable = books.get(Receivable.class, held.documentId());
         receivable.collecting = false;
-        receivable.collectedMicros +=
-                books.cash.pay(Purpose.RECEIVABLE_PAYMENT, receivable.id, held.pot(), receivable.counterparty);
+        payInvestor(receivable, held.pot(), held.pot().micros());
         endIfSettled(receivable);
     }
 

@@ -2,10 +2,12 @@ package org.calx.finance.delivery;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Map;
 import java.util.Optional;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Leasing.SwapTerms;
 import org.calx.finance.api.Leasing.SwapView;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
@@ -30,6 +32,13 @@ public final class Swap extends Document {
 
     /** To the holder; negative if it has paid. */
     public long paidMicros;
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return Map.of(
+                place("holder_deposit"), holderCash,
+                place("counterparty_deposit"), counterpartyCash);
+    }
 
     @Override
     public boolean isOpen() {

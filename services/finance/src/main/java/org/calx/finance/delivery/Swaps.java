@@ -6,12 +6,15 @@ import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Leasing.RequestSwap;
 import org.calx.finance.api.Leasing.SwapTerms;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
+import org.calx.finance.state.Pot;
 import org.calx.model.Fixing;
 import org.calx.model.Side;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.method.ApiException;
 
 /** Swaps whose volume is metered. Both parties deposit their highest loss, so neither depends on the other or on the clearing house. */
@@ -48,7 +51,7 @@ public record Swaps(Books books) {
                 .spec
                 .productId();
         books.addLimited(swap, holder);
-        books.cash.hold(Purpose.SWAP, swap.id, holder, swap.collateralMicros(), 0);
+        books.cash.request(Purpose.SWAP, swap.id, holder, swap.collateralMicros(), 0);
         return swap.id;
     }
 
@@ -65,7 +68,7 @@ public record Swaps(Books books) {
         Swap swap = books.get(Swap.class, id);
         Books.require(isOffered(swap), "it is not offered");
         Books.require(swap.accountId != accountId, "it is your own");
-        books.cash.hold(Purpose.SWAP, id, accountId, swap.collateralMicros(), 0);
+        books.cash.request(Purpose.SWAP, id, accountId, swap.collateralMicros(), 0);
         return id;
     }
 
@@ -78,11 +81,11 @@ public record Swaps(Books books) {
         Swap swap = books.get(Swap.class, held.documentId());
         if (swap.state == DealState.PENDING) {
             swap.state = held.isAccepted() ? DealState.OFFERED : DealState.CANCELLED;
-            swap.holderCash.add(held.pot());
+            books.postDeposit(swap, held, swap.holderCash);
         } else if (held.isAccepted() && isOffered(swap)) {
             swap.state = DealState.ACTIVE;
             swap.counterparty = held.accountId();
-            swap.counterpartyCash.add(held.pot());
+            books.postDeposit(swap, held, swap.counterpartyCash);
         }
     }
 
@@ -128,16 +131,23 @@ public record Swaps(Books books) {
             long gainMicros = (swap.indexMicros - Money.micros(terms.price())) * (terms.side() == Side.BUY ? 1 : -1);
             long gpuS = Math.clamp(swap.meteredGpuS, terms.minGpuHours() * HOUR_S, terms.maxGpuHours() * HOUR_S);
             long micros = Money.share(Math.min(Math.abs(gainMicros), Money.micros(terms.cap())), gpuS, HOUR_S);
-            swap.paidMicros = gainMicros > 0
-                    ? books.cash.pay(Purpose.SWAP, swap.id, swap.counterpartyCash.take(micros), swap.accountId)
-                    : -books.cash.pay(Purpose.SWAP, swap.id, swap.holderCash.take(micros), swap.counterparty);
+            Pot losersCash = gainMicros > 0 ? swap.counterpartyCash : swap.holderCash;
+            int winnerId = gainMicros > 0 ? swap.accountId : swap.counterparty;
+            long paidMicros = books.post(
+                    FinanceEntryType.SWAP_SETTLEMENT,
+                    swap,
+                    new Period(swap.startS(), swap.endS(), gpuS),
+                    entry -> entry.pay(Purpose.SWAP, losersCash, micros, winnerId));
+            swap.paidMicros = Long.signum(gainMicros) * paidMicros;
         }
         end(swap, DealState.ENDED);
     }
 
     private void end(Swap swap, DealState state) {
         swap.state = state;
-        books.cash.pay(Purpose.RETURN, "swap", swap.id, swap.holderCash, swap.accountId);
-        books.cash.pay(Purpose.RETURN, "swap", swap.id, swap.counterpartyCash, swap.counterparty);
+        books.post(FinanceEntryType.RETURN, swap, entry -> {
+            entry.payAll(Purpose.RETURN, swap.holderCash, swap.accountId);
+            entry.payAll(Purpose.RETURN, swap.counterpartyCash, swap.counterparty);
+        });
     }
 }

@@ -13,6 +13,7 @@ import org.calx.api.client.OrderRequest;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.fund.DealingLog.Step;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.Periods;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
@@ -143,7 +144,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
     /** Repeats the dealing that the store has lost, up to a log time. */
     void repeatLost(long untilNs) {
         if (!fund.log.lost.isEmpty()) {
-            log().repeat(untilNs, lastSettledDay());
+            log().repeat(untilNs, lastSettledDay(), terms.managerId());
             if (fund.log.lost.isEmpty()) {
                 issuance().closeDeals();
             }
@@ -178,7 +179,7 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         long fee = security.issued == 0
                 ? assets
                 : Math.min(assets, Money.share(Money.times(assets, terms.fee()), feeDays, YEAR_DAYS));
-        fund.accrueFee(fee);
+        issuance().chargeFee(terms.managerId(), Periods.ofDays(day - feeDays, day, assets), fee);
         assets -= fee;
         long navUp = fund.navMicros;
         if (security.issued > 0 && lost.isEmpty()) {
@@ -241,8 +242,8 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
             if (order.units() == 0) {
                 log().note(Step.CREATION, account, order.cash().micros(), buyMicros, created);
             }
-            paidInMicros += issuance().create(order, created, buyMicros);
-            long redeemed = issuance().redeem(order, order.units(), sellMicros);
+            paidInMicros += issuance().create(order, fund.day, created, buyMicros);
+            long redeemed = issuance().redeem(order, fund.day, order.units(), sellMicros);
             if (order.units() > 0) {
                 log().note(Step.REDEMPTION, account, order.units(), sellMicros, redeemed);
             }

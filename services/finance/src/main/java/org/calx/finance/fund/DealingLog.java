@@ -8,6 +8,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.calx.finance.state.Books;
 import org.calx.finance.units.Security;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.store.Transaction;
@@ -86,12 +87,13 @@ record DealingLog(Books books, Fund fund) {
      *
      * @param settledDay the last settled date; its orders without a result are dealt again instead, which gives them their trades
      */
-    void repeat(long untilNs, int settledDay) {
+    void repeat(long untilNs, int settledDay, int managerId) {
         List<LostNote> lost = fund.log.lost;
         while (!lost.isEmpty() && lost.getFirst().timeNs() <= untilNs) {
             LostNote note = lost.removeFirst();
             if (stepOf(note) == Step.NAV) {
                 fund.log.nav = new Nav(note.id(DAY), note.number(FIRST), note.number(FIRST + 1));
+                new Issuance(books, fund).chargeFee(managerId, Period.NONE, note.number(FIRST + 2));
                 fund.repeatNav(note.number(FIRST + 2), note.number(FIRST + 3));
                 fund.publish(note.id(DAY), note.number(FIRST), Double.parseDouble(note.word(FIRST + 4)));
             } else if (stepOf(note) == Step.HAIRCUT) {
@@ -143,10 +145,10 @@ record DealingLog(Books books, Fund fund) {
         fund.orders.remove(order.get());
         long units = note.number(FIRST + 3);
         if (isCreation) {
-            fund.markAssets(fund.seenAssetsMicros + issuance.create(order.get(), units, priceMicros));
+            fund.markAssets(fund.seenAssetsMicros + issuance.create(order.get(), note.id(DAY), units, priceMicros));
             return true;
         }
-        return issuance.redeem(order.get(), units, priceMicros) == units;
+        return issuance.redeem(order.get(), note.id(DAY), units, priceMicros) == units;
     }
 
     private void repeatResult(int account, long valueMicros, long feeMicros) {

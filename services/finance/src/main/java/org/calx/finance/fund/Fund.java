@@ -4,15 +4,22 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.calx.finance.api.Investing.FundDay;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 import org.calx.model.Currency;
+import org.calx.service.internal.journal.DealId;
 
 /** A fund's state. Its account is the one that holds the futures. */
 public final class Fund extends Document {
+    /** The kind of deal of an order with cash. Internal: not a supported API. */
+    public static final String ORDER = "fund_order";
+
     static final long FIRST_NAV_MICROS = 25 * Currency.MICROS;
     private static final int MAX_HISTORY = 400;
 
@@ -37,6 +44,10 @@ public final class Fund extends Document {
     public TreeMap<String, Leg> legs = new TreeMap<>();
 
     public List<Order> orders = new ArrayList<>();
+
+    /** The number of its latest order with cash. All funds share one series. */
+    @JsonProperty
+    long lastOrderId;
 
     /** Unpaid redemptions in micros, by account. */
     public TreeMap<Integer, Long> owed = new TreeMap<>();
@@ -87,6 +98,18 @@ public final class Fund extends Document {
 
     /** A creation with cash, or a redemption of units. @param day the first business date whose NAV it may get */
     public record Order(int accountId, int day, Pot cash, long units) {}
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return orders.stream()
+                .map(Order::cash)
+                .filter(cash -> cash.orderId != 0)
+                .collect(Collectors.toMap(Fund::placeOf, cash -> cash));
+    }
+
+    static Place placeOf(Pot orderCash) {
+        return new Place(new DealId(ORDER, orderCash.orderId), "price");
+    }
 
     /** Takes a loss that no unit bears off the unpaid fee, and then off the unpaid redemptions in proportion. */
     void writeDown(long lossMicros) {
@@ -169,9 +192,8 @@ public final class Fund extends Document {
         haircuts.values().removeIf(TreeMap::isEmpty);
     }
 
-    /** Takes over the fee and the windfall of a NAV that the store has lost. */
+    /** Takes over the windfall of a NAV that the store has lost, and keeps its fee out of the costs of trading. */
     void repeatNav(long feeMicros, long notedWindfallMicros) {
-        feeOwedMicros += feeMicros;
         seenAssetsMicros -= feeMicros;
         windfallMicros = notedWindfallMicros;
     }

@@ -22,6 +22,7 @@ import org.calx.finance.api.Investing.CreateUnits;
 import org.calx.finance.api.Investing.FundView;
 import org.calx.finance.api.Investing.Holding;
 import org.calx.finance.api.Investing.RedeemUnits;
+import org.calx.finance.internal.money.FinanceEntryType;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Market;
@@ -194,18 +195,38 @@ public record Funds(Books books) {
             throw FinanceErrors.LIMIT_REACHED.because(
                     "the fund takes at most " + Money.decimal(Math.max(0, roomMicros)) + " more");
         }
-        books.cash.hold(Purpose.CREATION, fund.id, investor, micros, dealing.dealingDay());
+        books.cash.request(Purpose.CREATION, fund.id, investor, micros, dealing.dealingDay());
         return fund.id;
     }
 
     /** Queues a creation whose cash is held. */
     public void onCreation(Cash.Held held) {
         if (held.isAccepted()) {
-            List<Fund.Order> orders = books.get(Fund.class, held.documentId()).orders;
-            orders.add(new Fund.Order(
-                    held.accountId(), (int) held.units(), held.pot().take(Long.MAX_VALUE), 0));
+            Fund fund = books.get(Fund.class, held.documentId());
+            books.postDeposit(fund, held, addCreation(fund, held.accountId(), (int) held.units()));
             // After a loss of data, one NAV may deal the orders of several days, which arrive in any order.
-            orders.sort(Comparator.comparingInt(Fund.Order::day));
+            fund.orders.sort(Comparator.comparingInt(Fund.Order::day));
+        }
+    }
+
+    /** Queues a creation for a business date, and returns the empty pot for its cash. Internal: not a supported API. */
+    public Pot addCreation(Fund fund, int accountId, int day) {
+        Pot cash = new Pot();
+        numberOrder(fund, cash);
+        fund.orders.add(new Fund.Order(accountId, day, cash, 0));
+        return cash;
+    }
+
+    /** Gives an order's cash a journal of its own, unless it has one. Internal: not a supported API. */
+    public void numberOrder(Fund fund, Pot cash) {
+        if (cash.orderId == 0) {
+            fund.lastOrderId = books.open(Fund.class).stream()
+                            .mapToLong(each -> each.lastOrderId)
+                            .max()
+                            .orElseThrow()
+                    + 1;
+            cash.orderId = fund.lastOrderId;
+            cash.assignTo(Fund.placeOf(cash));
         }
     }
 
@@ -240,16 +261,18 @@ public record Funds(Books books) {
     /** Pays redemptions in proportion to what is owed, and then the fee, out of cash taken from the fund's account. */
     public void onPayout(Cash.Held held) {
         Fund fund = books.get(Fund.class, held.documentId());
-        long owedLeft = fund.redemptionsMicros();
-        Pot redemptions = held.pot().take(owedLeft);
-        for (Map.Entry<Integer, Long> debt : new TreeMap<>(fund.owed).entrySet()) {
-            Pot share = redemptions.take(Money.share(redemptions.micros(), debt.getValue(), owedLeft));
-            owedLeft -= debt.getValue();
-            fund.onRedemptionPaid(debt.getKey(), books.cash.pay(Purpose.REDEMPTION, fund.id, share, debt.getKey()));
-        }
-        terms(fund)
-                .ifPresent(terms -> fund.onFeePaid(books.cash.pay(
-                        Purpose.FEE, "fund", fund.id, held.pot().take(fund.feeOwedMicros), terms.managerId())));
+        Pot cash = held.pot();
+        books.post(FinanceEntryType.FUND_PAYOUT, fund, entry -> {
+            long owedLeft = fund.redemptionsMicros();
+            for (Map.Entry<Integer, Long> debt : new TreeMap<>(fund.owed).entrySet()) {
+                long micros = Money.share(Math.min(cash.micros(), owedLeft), debt.getValue(), owedLeft);
+                owedLeft -= debt.getValue();
+                fund.onRedemptionPaid(debt.getKey(), entry.pay(Purpose.REDEMPTION, cash, micros, debt.getKey()));
+            }
+            terms(fund)
+                    .ifPresent(terms ->
+                            fund.onFeePaid(entry.pay(Purpose.FEE, cash, fund.feeOwedMicros, terms.managerId())));
+        });
     }
 
     /** An account's units of funds and tranches, with its waiting orders. */

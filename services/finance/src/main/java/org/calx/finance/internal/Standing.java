@@ -5,7 +5,6 @@ import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
-import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.Segregation;
 import org.calx.service.method.ApiException;
@@ -18,16 +17,6 @@ public final class Standing {
     public static final long MIN_DEFAULT_MICROS = 1_000 * Currency.MICROS;
 
     private Standing() {}
-
-    /** Whether the venue has restricted or frozen it. */
-    public static boolean isStopped(Books books, int accountId) {
-        return books.venue
-                .accounts()
-                .find(accountId)
-                .filter(account ->
-                        account.status() == AccountStatus.RESTRICTED || account.status() == AccountStatus.FROZEN)
-                .isPresent();
-    }
 
     /** Whether it may part with titles, units or receivables. One that lacks margin in any currency could put them out of its creditors' reach. */
     public static boolean mayGive(Books books, int accountId) {
@@ -75,7 +64,7 @@ public final class Standing {
 
     /** Whether its deadlines stop. An account in default could not pay without the restriction either, and others wait for its assets. */
     public static boolean isExcused(Books books, int accountId) {
-        return isStopped(books, accountId) && !isInDefault(books, accountId);
+        return books.cash.isStopped(accountId) && !isInDefault(books, accountId);
     }
 
     /** What it or its member owes the clearing house beyond collateral, or all creditors in a declared default. A debt in another currency counts as the highest possible amount. */

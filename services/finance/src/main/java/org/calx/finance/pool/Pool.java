@@ -2,12 +2,14 @@ package org.calx.finance.pool;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.calx.finance.api.Investing.ClassReport;
 import org.calx.finance.api.Investing.PoolReport;
 import org.calx.finance.api.Investing.PoolTerms;
 import org.calx.finance.api.Investing.PoolView;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
@@ -42,6 +44,11 @@ public final class Pool extends Document {
                 waterfall.balances[index]
                         + waterfall.interestDue[index]
                         - (advancedMicros == null ? 0 : advancedMicros[index + 1]));
+    }
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return Map.of(place("collected"), collected);
     }
 
     @Override

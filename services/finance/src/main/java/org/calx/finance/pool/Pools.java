@@ -18,14 +18,16 @@ import org.calx.finance.credit.Covenants;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.deal.Fleet;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Posting;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
-import org.calx.finance.state.Pot;
 import org.calx.finance.state.Settings;
 import org.calx.finance.units.Security;
 import org.calx.finance.units.Units;
 import org.calx.model.Currency;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.method.ApiException;
 
 /** Creates pools, and pays and reports each of them monthly. */
@@ -138,7 +140,16 @@ public record Pools(Books books) {
                 performing(pool).mapToLong(loan -> loan.term.outstanding).sum() + early.principalMicros,
                 losses(pool));
         long[] sharesMicros = sharesMicros(payout);
-        distribute(pool, pool.collected.take(collected - pool.totalAdvancedMicros()), sharesMicros);
+        long payableMicros = collected - pool.totalAdvancedMicros();
+        int month = pool.reports.size();
+        Period period =
+                new Period(Books.plusMonths(pool.createdS, month - 1), Books.plusMonths(pool.createdS, month), month);
+        books.post(
+                FinanceEntryType.POOL_PAYOUT,
+                pool,
+                period,
+                entry -> distribute(entry.upTo(payableMicros), pool, sharesMicros));
+        cancelOffers(pool);
         Arrays.setAll(pool.advancedMicros, i -> pool.advancedMicros[i] - sharesMicros[i]);
         pool.ended = early.micros == 0 && loans(pool).noneMatch(Facility::isOpen);
         pool.securityIds.forEach(id -> books.get(Security.class, id).retired = pool.ended);
@@ -154,7 +165,11 @@ public record Pools(Books books) {
             for (int payer : List.copyOf(pool.collected.holds.keySet())) {
                 if (hasNoBusiness.test(payer)) {
                     long[] sharesMicros = sharesMicros(cautiousPayout(pool));
-                    distribute(pool, pool.collected.takeAllOf(payer), sharesMicros);
+                    books.post(
+                            FinanceEntryType.POOL_PAYOUT,
+                            pool,
+                            entry -> distribute(entry.onlyFrom(payer), pool, sharesMicros));
+                    cancelOffers(pool);
                 }
             }
         }
@@ -187,22 +202,25 @@ public record Pools(Books books) {
     }
 
     /** Pays by seniority what each lacks of its share, and counts that as advanced. */
-    private void distribute(Pool pool, Pot cash, long[] sharesMicros) {
+    private void distribute(Posting entry, Pool pool, long[] sharesMicros) {
         if (pool.advancedMicros == null) {
             pool.advancedMicros = new long[sharesMicros.length];
         }
-        Units units = new Units(books);
         for (int i = 0; i < sharesMicros.length; i++) {
-            Pot part = cash.take(sharesMicros[i] - pool.advancedMicros[i]);
-            pool.advancedMicros[i] += part.micros();
+            long micros =
+                    Math.clamp(sharesMicros[i] - pool.advancedMicros[i], 0, entry.availableMicros(pool.collected));
+            pool.advancedMicros[i] += micros;
             if (i == 0) {
-                books.cash.pay(Purpose.FEE, "pool", pool.id, part, pool.accountId);
+                entry.pay(Purpose.FEE, pool.collected, micros, pool.accountId);
             } else {
                 Security security = books.get(Security.class, pool.securityIds.get(i - 1));
-                units.distribute(security, pool.id, part);
-                units.cancelOffers(security);
+                new Units(books).distribute(entry, security, pool.collected, micros);
             }
         }
+    }
+
+    private void cancelOffers(Pool pool) {
+        pool.securityIds.forEach(id -> new Units(books).cancelOffers(books.get(Security.class, id)));
     }
 
     private static long residual(Waterfall.Payout payout, int index) {

@@ -10,13 +10,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.FinanceErrors;
 import org.calx.finance.internal.ledger.Verdicts;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Posting;
 import org.calx.service.Requests;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.method.ApiException;
@@ -93,7 +98,11 @@ public final class Books {
 
     private record Key(Class<?> type, long id) {}
 
-    private record Loaded(Document document, String json) {}
+    private record Loaded(Document document, String json) {
+        Loaded {
+            document.pots().forEach((place, pot) -> pot.assignTo(place));
+        }
+    }
 
     /** @param nowS venue time */
     public Books(ServiceRuntime runtime, Settings settings, Transaction sql, long nowS) {
@@ -200,7 +209,7 @@ public final class Books {
 
     /** A document's kind and number, as payments' purposes name them. */
     public static String dealOf(Document document) {
-        return kindOf(document.getClass()) + " " + document.id;
+        return document.dealId().toString();
     }
 
     /** That kind. */
@@ -246,6 +255,29 @@ public final class Books {
                         loaded.computeIfAbsent(new Key(type, row.id()), _ -> new Loaded(table.parse(row), row.body())))
                 .map(each -> type.cast(each.document))
                 .toList();
+    }
+
+    /** Posts an entry to a deal's journal, and returns the micros that have left pockets. Internal: not a supported API. */
+    public long post(FinanceEntryType type, Document deal, Period period, Consumer<Posting> legs) {
+        return Posting.post(cash.journal(), deal.dealId(), type.word(), period, legs);
+    }
+
+    /** Posts an entry without a period, and returns the micros that have left pockets. Internal: not a supported API. */
+    public long post(FinanceEntryType type, Document deal, Consumer<Posting> legs) {
+        return post(type, deal, Period.NONE, legs);
+    }
+
+    /** Keeps what is left of a hold in one of a deal's pots. Internal: not a supported API. */
+    public void postDeposit(Document deal, Cash.Held held, Pot to) {
+        post(
+                FinanceEntryType.DEPOSIT,
+                deal,
+                entry -> entry.move(held.purpose(), held.pot(), held.pot().micros(), to));
+    }
+
+    /** Returns a whole pot to its owner. Internal: not a supported API. */
+    public void postReturn(Document deal, Pot pot, int ownerId) {
+        post(FinanceEntryType.RETURN, deal, entry -> entry.payAll(Purpose.RETURN, pot, ownerId));
     }
 
     /** Runs a customer's request unless it has run before. @return the id that it returned then, or returns now */

@@ -4,6 +4,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.api.event.ExchangeEvent;
@@ -11,18 +12,22 @@ import org.calx.finance.api.Common.Movement;
 import org.calx.finance.api.Common.MovementState;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.api.FinanceErrors;
-import org.calx.finance.internal.Purposes;
-import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.HeldCash;
+import org.calx.finance.internal.money.Posting;
+import org.calx.finance.internal.money.Purposes;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
-import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Journal;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.money.Payment;
 import org.calx.service.money.Payment.Subject;
 import org.calx.service.money.Payments;
 import org.calx.view.margin.Withdrawable;
 
-/** The service's {@link Payments} in terms of {@link Pot}s, and what an account can pay. */
+/** What an account can pay, requests for its cash, and the exchange's answers. */
 public final class Cash {
     /** Starts the purpose of each payment of currency exchange. Its subject's units are the number of its currency. */
     public static final String FX = "FX";
@@ -72,6 +77,20 @@ public final class Cash {
                 .isPresent();
     }
 
+    /** Whether the venue has restricted or frozen the account. */
+    public boolean isStopped(int accountId) {
+        return books.venue
+                .accounts()
+                .find(accountId)
+                .filter(account ->
+                        account.status() == AccountStatus.RESTRICTED || account.status() == AccountStatus.FROZEN)
+                .isPresent();
+    }
+
+    private boolean isDeclared(int accountId) {
+        return books.venue.obligations().hasDeclaredDefault(accountId);
+    }
+
     /** @throws ApiException unless the account is {@link #isActive active} @param whose such as "the lender's" */
     public void requireActive(int accountId, String whose) {
         Books.require(isActive(accountId), whose + " account is restricted or frozen");
@@ -92,9 +111,7 @@ public final class Cash {
     }
 
     private long freeMicros(int accountId, Purpose purpose) {
-        return DEBTS.contains(purpose) && Standing.isStopped(books, accountId)
-                ? spareMicros(accountId)
-                : freeMicros(accountId);
+        return DEBTS.contains(purpose) && isStopped(accountId) ? spareMicros(accountId) : freeMicros(accountId);
     }
 
     /** The cash that margin does not need, whatever the account's status. */
@@ -107,12 +124,16 @@ public final class Cash {
                 .orElse(0L);
     }
 
-    /** Holds cash for a customer's request. @param units passed on to the answer @throws ApiException if it cannot succeed */
-    public void hold(Purpose purpose, long documentId, int accountId, long micros, long units) {
-        books.requireUnfrozen(Purposes.subject(purpose) + " " + documentId);
+    /**
+     * Asks the exchange to hold cash for a customer's request. Its answer posts the entry.
+     *
+     * @param units passed on to the answer
+     * @throws ApiException if it cannot succeed
+     */
+    public void request(Purpose purpose, long documentId, int accountId, long micros, long units) {
+        books.requireUnfrozen(Purposes.deal(purpose, documentId).toString());
         Books.require(
-                !Standing.isDeclared(books, accountId),
-                "the account's default is declared, so its cash goes to all creditors by rank");
+                !isDeclared(accountId), "the account's default is declared, so its cash goes to all creditors by rank");
         if (micros > allowanceMicros(accountId)) {
             throw FinanceErrors.NOT_COVERED.because("allow the service to hold " + Money.decimal(micros)
                     + " first; the allowance is " + Money.decimal(allowanceMicros(accountId)));
@@ -121,12 +142,12 @@ public final class Cash {
             throw FinanceErrors.NOT_COVERED.because("it takes " + Money.decimal(micros)
                     + ", and the account could withdraw " + Money.decimal(freeMicros(accountId, purpose)));
         }
-        start(new Subject(purpose.name(), documentId, units), accountId, micros);
+        start(purpose, documentId, units, accountId, micros);
     }
 
     /** What the account could pay of a debt. A declared defaulter needs no allowance. */
     public long collectableMicros(int accountId, Purpose purpose) {
-        return Standing.isDeclared(books, accountId)
+        return isDeclared(accountId)
                 ? spareMicros(accountId)
                 : Math.min(allowanceMicros(accountId), freeMicros(accountId, purpose));
     }
@@ -135,39 +156,75 @@ public final class Cash {
     public boolean collect(Purpose purpose, long documentId, int accountId, long micros) {
         long possibleMicros = Math.min(
                 Math.min(micros, Money.MAX_MICROS),
-                (purpose == Purpose.ESTATE == Standing.isDeclared(books, accountId)
-                                ? collectableMicros(accountId, purpose)
-                                : 0)
+                (purpose == Purpose.ESTATE == isDeclared(accountId) ? collectableMicros(accountId, purpose) : 0)
                         - collectedMicros.getOrDefault(accountId, 0L));
         if (possibleMicros > 0) {
             collectedMicros.merge(accountId, possibleMicros, Long::sum);
-            start(new Subject(purpose.name(), documentId, 0), accountId, possibleMicros);
+            start(purpose, documentId, 0, accountId, possibleMicros);
         }
         return possibleMicros > 0;
     }
 
-    /** Pays out a whole pot. @return how much it had */
-    public long pay(Purpose purpose, long documentId, Pot pot, int toAccountId) {
-        return pay(purpose, Purposes.subject(purpose), documentId, pot, toAccountId);
+    /**
+     * Holds cash for a customer's request.
+     *
+     * @deprecated use {@link #request}
+     */
+    @Deprecated
+    public void hold(Purpose purpose, long documentId, int accountId, long micros, long units) {
+        request(purpose, documentId, accountId, micros, units);
     }
 
     /**
-     * The same for a fee or a return, which any kind of document can have.
+     * Pays out a whole pot, and returns the micros that it had.
      *
-     * @param subject that kind, such as {@code loan}
+     * @deprecated use {@link Books#post}, which gives the entry its type and period
      */
+    @Deprecated
+    public long pay(Purpose purpose, long documentId, Pot pot, int toAccountId) {
+        return payForUnits(purpose, documentId, 0, pot, toAccountId);
+    }
+
+    /**
+     * Pays out a whole pot for a kind of document, such as {@code loan}, and returns the micros that it had.
+     *
+     * @deprecated use {@link Books#post}, which gives the entry its type and period
+     */
+    @Deprecated
     public long pay(Purpose purpose, String subject, long documentId, Pot pot, int toAccountId) {
-        return pay(Subject.of(purpose, documentId), Purposes.of(purpose, subject, documentId), pot, toAccountId);
+        return postUntyped(purpose, subject, documentId, 0, pot, toAccountId);
     }
 
-    /** Pays out what a draw leaves after the reserve. The log gets the whole draw as the payment's units. */
+    /**
+     * Pays out what a draw leaves after the reserve.
+     *
+     * @deprecated use {@link Books#post}, which gives the entry its type and period
+     */
+    @Deprecated
     public void payDraw(long loanId, long drawnMicros, Pot pot, int toAccountId) {
-        pay(new Subject(Purpose.DRAW.name(), loanId, drawnMicros), Purposes.of(Purpose.DRAW, loanId), pot, toAccountId);
+        payForUnits(Purpose.DRAW, loanId, drawnMicros, pot, toAccountId);
     }
 
-    /** Pays out a whole pot, and stores and logs a number with the payment. Returns the micros that the pot had. */
+    /**
+     * Pays out a whole pot, logs a number with the payment, and returns the micros that the pot had.
+     *
+     * @deprecated use {@link Books#post}, which gives the entry its type and period
+     */
+    @Deprecated
     public long payForUnits(Purpose purpose, long documentId, long units, Pot pot, int toAccountId) {
-        return pay(new Subject(purpose.name(), documentId, units), Purposes.of(purpose, documentId), pot, toAccountId);
+        return postUntyped(purpose, Purposes.subject(purpose), documentId, units, pot, toAccountId);
+    }
+
+    /** For the deprecated methods, whose callers name no type and may bring a pot of their own. */
+    private long postUntyped(Purpose purpose, String kind, long documentId, long units, Pot pot, int payeeId) {
+        DealId deal = new DealId(Objects.requireNonNullElse(kind, "deal"), documentId);
+        pot.assignTo(new HeldCash.Place(deal, HeldCash.INCOMING));
+        return Posting.post(
+                journal(),
+                deal,
+                Purposes.word(purpose),
+                Period.NONE,
+                entry -> entry.pay(entry.label(purpose, units), pot, pot.micros(), payeeId));
     }
 
     /** Stores a hold that the exchange has made and the store had lost, and returns its answer. */
@@ -187,17 +244,16 @@ public final class Cash {
         return held(hold).orElseThrow();
     }
 
-    private long pay(Subject subject, PaymentPurpose purpose, Pot pot, int toAccountId) {
-        long micros = pot.micros();
-        pot.holds.forEach((account, part) ->
-                payments().pay(books.sql, subject, account, toAccountId, new org.calx.support.Money(part), purpose));
-        pot.holds.clear();
-        return micros;
+    private void start(Purpose purpose, long documentId, long units, int accountId, long micros) {
+        DealId deal = Purposes.deal(purpose, documentId);
+        journal()
+                .requestHold(
+                        deal, FinanceEntryType.HOLD.word(), accountId, micros, Purposes.label(purpose, deal, units));
     }
 
-    private void start(Subject subject, int accountId, long micros) {
-        PaymentPurpose purpose = Purposes.of(Purpose.valueOf(subject.purpose()), subject.id());
-        payments().hold(books.sql, subject, accountId, new org.calx.support.Money(micros), purpose);
+    /** Returns the journal of this transaction. Internal: not a supported API. */
+    public Journal journal() {
+        return new Journal(payments(), books.sql);
     }
 
     /** What moves the money. */
@@ -220,18 +276,25 @@ public final class Cash {
         return isFx(payment) ? Currency.of((int) payment.subject().units()) : books.settings.currency();
     }
 
-    /** The outcome of an answered movement, if it is a hold. */
+    /** The outcome of an answered movement, if it is a hold. Call it once, since it posts the hold. */
     public Optional<Held> held(Payment answered) {
         if (answered.step() != Payment.Step.HOLD) {
             return Optional.empty();
         }
-        Pot pot = new Pot();
-        if (answered.isDone()) {
-            pot.holds.put(answered.accountId(), answered.amount().micros());
-        }
         Subject subject = answered.subject();
-        return Optional.of(
-                new Held(Purpose.valueOf(subject.purpose()), subject.id(), answered.accountId(), subject.units(), pot));
+        Purpose purpose = Purpose.valueOf(subject.purpose());
+        Pot pot = postHold(Purposes.deal(purpose, subject.id()), Purposes.word(purpose), answered);
+        return Optional.of(new Held(purpose, subject.id(), answered.accountId(), subject.units(), pot));
+    }
+
+    /** Posts an answered hold, and returns its cash, which is none after a rejection. Internal: not a supported API. */
+    public Pot postHold(DealId deal, String purpose, Payment hold) {
+        Pot incoming = new Pot();
+        incoming.assignTo(new HeldCash.Place(deal, HeldCash.INCOMING));
+        long micros = hold.isDone() ? hold.amount().micros() : 0;
+        Posting.post(journal(), deal, FinanceEntryType.HOLD.word(), Period.NONE, entry -> entry.in(currencyOf(hold))
+                .receive(purpose, hold.accountId(), micros, incoming));
+        return incoming;
     }
 
     /** Sends rejected payments again. */

@@ -1,7 +1,10 @@
 package org.calx.finance.state;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import java.util.Map;
 import java.util.Optional;
+import org.calx.finance.internal.money.HeldCash.Place;
+import org.calx.service.internal.journal.DealId;
 
 /** An entity that is stored as JSON of its public fields, under the simple name of its class. Neither may be renamed. */
 @JsonAutoDetect(getterVisibility = JsonAutoDetect.Visibility.NONE, isGetterVisibility = JsonAutoDetect.Visibility.NONE)
@@ -17,6 +20,21 @@ public abstract class Document {
     /** Whether anything can still happen to it. */
     public boolean isOpen() {
         return true;
+    }
+
+    /** Returns the name of its journal. Internal: not a supported API. */
+    public DealId dealId() {
+        return new DealId(Books.kindOf(getClass()), id);
+    }
+
+    /** Returns all cash that it holds. Internal: not a supported API. */
+    public Map<Place, Pot> pots() {
+        return Map.of();
+    }
+
+    /** Returns one of its own pockets. Internal: not a supported API. */
+    protected Place place(String name) {
+        return new Place(dealId(), name);
     }
 
     /** The counterparty, if it has one. */

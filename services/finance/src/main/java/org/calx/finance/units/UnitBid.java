@@ -1,5 +1,7 @@
 package org.calx.finance.units;
 
+import java.util.Map;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Pot;
 
@@ -11,6 +13,11 @@ public final class UnitBid extends Document {
 
     /** Empty until the exchange has answered. */
     public Pot cash = new Pot();
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return Map.of(place("price"), cash);
+    }
 
     @Override
     public boolean isOpen() {

@@ -7,6 +7,8 @@ import org.calx.finance.api.Investing.BidUnits;
 import org.calx.finance.api.Investing.BidView;
 import org.calx.finance.api.Investing.SellUnits;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Periods;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
@@ -26,7 +28,7 @@ public record UnitBids(Books books) {
             throw ApiException.invalid("price", "must be above 0");
         }
         books.addLimited(bid, buyer);
-        books.cash.hold(Purpose.UNIT_BID, bid.id, buyer, Money.total(bid.units, bid.priceMicros), 0);
+        books.cash.request(Purpose.UNIT_BID, bid.id, buyer, Money.total(bid.units, bid.priceMicros), 0);
         return bid.id;
     }
 
@@ -36,7 +38,7 @@ public record UnitBids(Books books) {
         if (!held.isAccepted()) {
             end(bid);
         } else if (bid.isOpen()) {
-            bid.cash.add(held.pot());
+            books.postDeposit(bid, held, bid.cash);
         }
     }
 
@@ -55,7 +57,11 @@ public record UnitBids(Books books) {
         new Units(books).requireFree(security, seller, request.units());
         bid.units -= request.units();
         security.transfer(seller, bid.accountId, request.units());
-        books.cash.pay(Purpose.UNIT_BID, bid.id, bid.cash.take(request.units() * bid.priceMicros), seller);
+        books.post(
+                FinanceEntryType.UNIT_SALE,
+                bid,
+                Periods.of(request.units()),
+                entry -> entry.pay(Purpose.UNIT_BID, bid.cash, request.units() * bid.priceMicros, seller));
         return bid.id;
     }
 
@@ -74,7 +80,7 @@ public record UnitBids(Books books) {
 
     private void end(UnitBid bid) {
         bid.units = 0;
-        books.cash.pay(Purpose.RETURN, "unit_bid", bid.id, bid.cash, bid.accountId);
+        books.postReturn(bid, bid.cash, bid.accountId);
     }
 
     private long available(UnitBid bid) {

@@ -10,10 +10,17 @@ import org.calx.finance.api.Investing.BuyUnits;
 import org.calx.finance.api.Investing.OfferUnits;
 import org.calx.finance.api.Investing.OfferView;
 import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.HeldCash;
+import org.calx.finance.internal.money.Periods;
+import org.calx.finance.internal.money.Posting;
+import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.method.ApiException;
 
 /** Issues securities, pays their holders, and settles sales of units against cash. */
@@ -54,16 +61,31 @@ public record Units(Books books) {
                 "the payment for the account's new units was rejected, so they are frozen until the operator has settled it");
     }
 
-    /** Pays out a whole pot in proportion to the units. Each share is taken of what is left, so no micro remains. */
+    /**
+     * Pays out a whole pot in proportion to the units.
+     *
+     * @deprecated a pool pays all its classes by one entry
+     */
+    @Deprecated
     public void distribute(Security security, long documentId, Pot pot) {
-        security.payoutsMicros += pot.micros();
+        DealId pool = Purposes.deal(Purpose.DISTRIBUTION, documentId);
+        pot.assignTo(new HeldCash.Place(pool, HeldCash.INCOMING));
+        Posting.post(
+                books.cash.journal(),
+                pool,
+                FinanceEntryType.POOL_PAYOUT.word(),
+                Period.NONE,
+                entry -> distribute(entry, security, pot, pot.micros()));
+    }
+
+    /** Pays an amount in proportion to the units. Each share is taken of what is left, so no micro remains. Internal: not a supported API. */
+    public void distribute(Posting entry, Security security, Pot pot, long micros) {
+        security.payoutsMicros += micros;
+        long leftMicros = micros;
         long unitsLeft = security.issued;
         for (Map.Entry<Integer, Long> holder : security.holders.entrySet()) {
-            books.cash.pay(
-                    Purpose.DISTRIBUTION,
-                    documentId,
-                    pot.take(Money.share(pot.micros(), holder.getValue(), unitsLeft)),
-                    holder.getKey());
+            long shareMicros = Money.share(leftMicros, holder.getValue(), unitsLeft);
+            leftMicros -= entry.pay(Purpose.DISTRIBUTION, pot, shareMicros, holder.getKey());
             unitsLeft -= holder.getValue();
         }
     }
@@ -109,7 +131,7 @@ public record Units(Books books) {
         Offer offer = books.get(Offer.class, request.id());
         Books.require(offer.accountId != buyer, "it is your own offer");
         Books.require(request.units() <= available(offer), "the offer has " + available(offer) + " units left");
-        books.cash.hold(
+        books.cash.request(
                 Purpose.UNITS, offer.id, buyer, Money.total(request.units(), offer.priceMicros), request.units());
         return offer.id;
     }
@@ -120,7 +142,11 @@ public record Units(Books books) {
         long units = held.isAccepted() ? Math.min(held.units(), available(offer)) : 0;
         offer.units -= units;
         books.get(Security.class, offer.securityId).transfer(offer.accountId, held.accountId(), units);
-        books.cash.pay(Purpose.UNITS, offer.id, held.pot().take(units * offer.priceMicros), offer.accountId);
+        books.post(
+                FinanceEntryType.UNIT_SALE,
+                offer,
+                Periods.of(units),
+                entry -> entry.pay(Purpose.UNITS, held.pot(), units * offer.priceMicros, offer.accountId));
     }
 
     private long available(Offer offer) {

@@ -13,14 +13,18 @@ import org.calx.finance.internal.fx.FxApi.CurrencyDeal;
 import org.calx.finance.internal.fx.FxApi.CurrencyQuote;
 import org.calx.finance.internal.fx.FxApi.FxState;
 import org.calx.finance.internal.fx.FxApi.QuoteCurrency;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Periods;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
+import org.calx.finance.state.Document;
+import org.calx.finance.state.Pot;
 import org.calx.model.Currency;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.journal.Journal;
 import org.calx.service.method.ApiException;
 import org.calx.service.money.Payment;
 import org.calx.service.money.Payment.Subject;
-import org.calx.service.money.Payments;
 import org.calx.support.Money;
 import org.calx.support.Rounding;
 import org.calx.view.AccountView;
@@ -33,6 +37,7 @@ import org.calx.view.margin.Withdrawable;
 public record FxDesk(Books books) {
     private static final String QUOTE = Cash.FX + "_QUOTE";
     private static final String DEAL = Cash.FX + "_DEAL";
+    private static final String PURPOSE = "currency_exchange";
     private static final int MAX_LISTED = 100;
 
     /** Holds the offered amount. Others see the quote once the exchange has answered. */
@@ -49,7 +54,7 @@ public record FxDesk(Books books) {
         if (quote.rateMicros <= 0) {
             throw ApiException.invalid("rate", "must be above 0");
         }
-        hold(QUOTE, books.addLimited(quote, dealer).id, dealer, quote.currency, quote.leftMicros);
+        hold(books.addLimited(quote, dealer), dealer, quote.currency, quote.leftMicros);
         return quote.id;
     }
 
@@ -80,7 +85,7 @@ public record FxDesk(Books books) {
                 .share(quote.rateMicros, Currency.MICROS, Rounding.UP)
                 .toCents(Rounding.UP)
                 .micros();
-        hold(DEAL, books.addLimited(deal, buyer).id, buyer, quote.priceCurrency, deal.paidMicros);
+        hold(books.addLimited(deal, buyer), buyer, quote.priceCurrency, deal.paidMicros);
         quote.leftMicros -= deal.boughtMicros;
         return deal.id;
     }
@@ -95,6 +100,9 @@ public record FxDesk(Books books) {
     }
 
     private void onQuoteHeld(FxQuote quote, Payment hold) {
+        Pot offered = books.cash.postHold(quote.dealId(), PURPOSE, hold);
+        books.post(FinanceEntryType.DEPOSIT, quote, entry -> entry.in(quote.currency)
+                .move(PURPOSE, offered, offered.micros(), quote.cash));
         if (!hold.isDone()) {
             quote.state = FxState.REJECTED;
             quote.reason = hold.rejection().orElse(null);
@@ -110,8 +118,9 @@ public record FxDesk(Books books) {
         FxQuote quote = books.get(FxQuote.class, deal.quoteId);
         if (hold.isDone()) {
             deal.state = FxState.DONE;
-            pay(DEAL, deal.id, deal.accountId, quote.accountId, quote.priceCurrency, deal.paidMicros);
-            pay(DEAL, deal.id, quote.accountId, deal.accountId, quote.currency, deal.boughtMicros);
+            Pot price = books.cash.postHold(deal.dealId(), PURPOSE, hold);
+            postSide(deal, quote.priceCurrency, price, deal.paidMicros, quote.accountId);
+            postSide(deal, quote.currency, quote.cash, deal.boughtMicros, deal.accountId);
             if (quote.leftMicros == 0
                     && books.open(FxDeal.class).stream().noneMatch(other -> other.quoteId == quote.id)) {
                 end(quote);
@@ -225,7 +234,7 @@ public record FxDesk(Books books) {
     }
 
     /** The exchange checks the allowance, since the service's view may not have one that was set a moment ago. */
-    private void hold(String kind, long id, int accountId, Currency currency, long micros) {
+    private void hold(Document deal, int accountId, Currency currency, long micros) {
         long freeMicros = books.venue
                 .accounts()
                 .find(accountId)
@@ -237,35 +246,32 @@ public record FxDesk(Books books) {
             throw FinanceErrors.NOT_COVERED.because("it takes %s %s, and the account could withdraw %s"
                     .formatted(new Money(micros), currency, new Money(freeMicros)));
         }
-        payments(currency)
-                .hold(
-                        books.sql,
-                        new Subject(kind, id, currency.ordinal()),
-                        accountId,
-                        new Money(micros),
-                        purpose(kind, id));
+        new Journal(books.cash.payments().in(currency), books.sql)
+                .requestHold(deal.dealId(), FinanceEntryType.HOLD.word(), accountId, micros, label(deal, currency));
     }
 
     private void release(FxQuote quote, long micros) {
-        pay(QUOTE, quote.id, quote.accountId, quote.accountId, quote.currency, micros);
+        books.post(FinanceEntryType.RETURN, quote, entry -> entry.in(quote.currency)
+                .pay(label(quote, quote.currency), quote.cash, micros, quote.accountId));
     }
 
-    private void pay(String kind, long id, int fromId, int toId, Currency currency, long micros) {
-        payments(currency)
-                .pay(
-                        books.sql,
-                        new Subject(kind, id, currency.ordinal()),
-                        fromId,
-                        toId,
-                        new Money(micros),
-                        purpose(kind, id));
+    private void postSide(FxDeal deal, Currency currency, Pot from, long micros, int payeeId) {
+        books.post(FinanceEntryType.CURRENCY_EXCHANGE, deal, Periods.of(deal.boughtMicros), entry -> entry.in(currency)
+                .pay(label(deal, currency), from, micros, payeeId));
     }
 
-    private static PaymentPurpose purpose(String kind, long id) {
-        return PaymentPurpose.of("currency_exchange", QUOTE.equals(kind) ? "currency_quote" : "currency_deal", id);
+    private static Journal.Label label(Document deal, Currency currency) {
+        return new Journal.Label(
+                new Subject(deal instanceof FxQuote ? QUOTE : DEAL, deal.id, currency.ordinal()),
+                PaymentPurpose.of(PURPOSE, deal.dealId().kind(), deal.id));
     }
 
-    private Payments payments(Currency currency) {
-        return books.cash.payments().in(currency);
+    /** Returns what a quote must hold: what it still offers, and what its pending deals have taken. */
+    public long committedMicros(FxQuote quote) {
+        long takenMicros = books.open(FxDeal.class).stream()
+                .filter(deal -> deal.quoteId == quote.id)
+                .mapToLong(deal -> deal.boughtMicros)
+                .sum();
+        return takenMicros + (quote.state == FxState.OPEN ? quote.leftMicros : 0);
     }
 }

@@ -160,7 +160,7 @@ public record LoanMarks(Books books) {
                     ? Math.clamp(Math.min(roomMicros, loan.collateral.micros()) / buyMicros, 0, loan.units)
                     : 0;
             if (units > 0) {
-                fund.orders.add(new Fund.Order(loan.counterparty, fund.day, settlement.buy(units, buyMicros), 0));
+                settlement.buy(fund, units, buyMicros);
             }
             // Cash earns no costs, or a lender would gain by filling the fund and then recalling.
             settlement.closeOut(fund.navMicros, Money.times(units * fund.navMicros, value.costShare()));

@@ -1,13 +1,20 @@
 package org.calx.finance.internal.lending;
 
 import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.fund.Fund;
+import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.lending.UnitLoanApi.UnitLoanState;
+import org.calx.finance.internal.money.FinanceEntryType;
+import org.calx.finance.internal.money.Periods;
+import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.state.Books;
+import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 import org.calx.finance.units.Security;
 import org.calx.service.account.Notice;
 import org.calx.service.account.Notices;
+import org.calx.service.internal.journal.Period;
 
 /** Moves the cash and units of one loan. Each payment logs the number that {@link #repeat} needs after a loss of data. */
 public record LoanSettlement(Books books, UnitLoan loan) {
@@ -21,8 +28,8 @@ public record LoanSettlement(Books books, UnitLoan loan) {
         return books.get(Security.class, loan.securityId);
     }
 
-    void start(Pot collateral) {
-        loan.collateral.add(collateral);
+    void start(Cash.Held collateral) {
+        books.postDeposit(loan, collateral, loan.collateral);
         security().transfer(loan.counterparty, loan.accountId, loan.units);
         loan.feeDay = books.nowS / Books.DAY_S;
         loan.seenPayoutsMicros = security().payoutsMicros;
@@ -48,20 +55,25 @@ public record LoanSettlement(Books books, UnitLoan loan) {
     }
 
     private void payFee(long micros, long untilDay) {
+        Period days = Periods.ofDays(loan.feeDay, untilDay, loan.units);
         loan.feeDay = untilDay;
         loan.feesMicros += micros;
-        charge(Purpose.LENDING_FEE, micros, untilDay);
+        charge(FinanceEntryType.LENDING_INCOME, days, Purpose.LENDING_FEE, micros, untilDay);
     }
 
     private void passOn(long micros, long payoutsMicros) {
         loan.seenPayoutsMicros = payoutsMicros;
         loan.passedOnMicros += micros;
-        charge(Purpose.PASSED_ON, micros, payoutsMicros);
+        charge(FinanceEntryType.LENDING_INCOME, Periods.of(loan.units), Purpose.PASSED_ON, micros, payoutsMicros);
     }
 
-    private void charge(Purpose purpose, long micros, long logged) {
-        loan.debtMicros += micros
-                - books.cash.payForUnits(purpose, loan.id, logged, loan.collateral.take(micros), loan.counterparty);
+    private void charge(FinanceEntryType type, Period period, Purpose purpose, long micros, long logged) {
+        books.post(type, loan, period, entry -> {
+            long unpaidMicros =
+                    micros - entry.pay(entry.label(purpose, logged), loan.collateral, micros, loan.counterparty);
+            entry.charge(Purposes.word(purpose), loan.accountId, unpaidMicros, loan.counterparty);
+            loan.debtMicros += unpaidMicros;
+        });
     }
 
     /** What the borrower must bring: its debt, and all up to the target once the collateral is below its minimum. */
@@ -76,11 +88,18 @@ public record LoanSettlement(Books books, UnitLoan loan) {
                 : 0;
     }
 
-    /** Takes cash for the debt, and then for the collateral. What it does not need stays in the pot. */
-    public void receive(Pot cash) {
-        loan.debtMicros -= books.cash.pay(Purpose.BUY_IN, loan.id, cash.take(loan.debtMicros), loan.counterparty);
+    /** Takes up to an amount for the debt, and then for the collateral. What it does not need stays in the pot. */
+    public void receive(Pot cash, long maxMicros) {
+        long paidMicros = books.post(
+                FinanceEntryType.DEBT_PAYMENT,
+                loan,
+                entry -> entry.pay(Purpose.BUY_IN, cash, Math.min(maxMicros, loan.debtMicros), loan.counterparty));
+        loan.debtMicros -= paidMicros;
         if (loan.isActive()) {
-            loan.collateral.add(cash);
+            books.post(
+                    FinanceEntryType.DEPOSIT,
+                    loan,
+                    entry -> entry.move(Purpose.UNIT_COLLATERAL, cash, maxMicros - paidMicros, loan.collateral));
         } else if (loan.isOwing() && loan.debtMicros == 0) {
             end();
         }
@@ -120,11 +139,16 @@ public record LoanSettlement(Books books, UnitLoan loan) {
         loan.units -= units;
     }
 
-    /** Takes out the price of new units for the lender. */
-    Pot buy(long units, long priceMicros) {
+    /** Orders new units for the lender, at the fund's present NAV. */
+    void buy(Fund fund, long units, long priceMicros) {
         loan.units -= units;
         loan.boughtUnits += units;
-        return loan.collateral.take(units * priceMicros);
+        Pot orderCash = new Funds(books).addCreation(fund, loan.counterparty, fund.day);
+        books.post(
+                FinanceEntryType.BUY_IN,
+                loan,
+                Periods.of(units),
+                entry -> entry.move(Purpose.CREATION, loan.collateral, units * priceMicros, orderCash));
     }
 
     /** Pays for the remaining units in cash. {@link #finishCloseOut} follows once all due loans have come this far. */
@@ -132,7 +156,12 @@ public record LoanSettlement(Books books, UnitLoan loan) {
         loan.markMicros = priceMicros;
         loan.cashUnits = loan.units;
         loan.units = 0;
-        charge(Purpose.BUY_IN, loan.cashUnits * priceMicros + costMicros, CLOSE_OUT);
+        charge(
+                FinanceEntryType.BUY_IN,
+                Periods.of(loan.cashUnits),
+                Purpose.BUY_IN,
+                loan.cashUnits * priceMicros + costMicros,
+                CLOSE_OUT);
     }
 
     /** Sets what is left off against the borrower's other debts to this lender, and releases the rest. */
@@ -141,15 +170,19 @@ public record LoanSettlement(Books books, UnitLoan loan) {
                 .filter(other -> other.accountId == loan.accountId
                         && other.counterparty == loan.counterparty
                         && other.debtMicros > 0)
-                .forEach(other -> new LoanSettlement(books, other).receive(loan.collateral.take(other.debtMicros)));
+                .forEach(other -> new LoanSettlement(books, other).receive(loan.collateral, other.debtMicros));
         release(loan.collateral.micros(), CLOSE_OUT);
         send(loan.accountId, notice("closed_out"));
         send(loan.counterparty, notice("closed_out"));
     }
 
     private void release(long micros, long returnedUnits) {
-        books.cash.payForUnits(
-                Purpose.UNIT_COLLATERAL, loan.id, returnedUnits, loan.collateral.take(micros), loan.accountId);
+        books.post(
+                FinanceEntryType.RETURN,
+                loan,
+                Periods.of(returnedUnits == CLOSE_OUT ? 0 : returnedUnits),
+                entry -> entry.pay(
+                        entry.label(Purpose.UNIT_COLLATERAL, returnedUnits), loan.collateral, micros, loan.accountId));
         if (loan.units == 0) {
             end();
         }

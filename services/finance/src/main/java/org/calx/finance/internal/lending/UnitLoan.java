@@ -1,8 +1,10 @@
 package org.calx.finance.internal.lending;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.finance.internal.lending.UnitLoanApi.UnitLoanState;
+import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Document;
 import org.calx.finance.state.Pot;
 import org.calx.service.Outage;
@@ -57,6 +59,11 @@ public final class UnitLoan extends Document {
     public int knownDay;
 
     public long frozenSinceS;
+
+    @Override
+    public Map<Place, Pot> pots() {
+        return Map.of(place("collateral"), collateral);
+    }
 
     @Override
     public boolean isOpen() {

@@ -83,7 +83,7 @@ public record UnitLoans(Books books) {
         UnitLoan loan = books.addLimited(pending(offer, request.units()), borrower);
         loan.isCollecting = true;
         note(loan);
-        books.cash.hold(Purpose.UNIT_COLLATERAL, loan.id, borrower, micros, 0);
+        books.cash.request(Purpose.UNIT_COLLATERAL, loan.id, borrower, micros, 0);
         return loan.id;
     }
 
@@ -141,12 +141,12 @@ public record UnitLoans(Books books) {
             Optional<UnitLoan> offer = books.find(UnitLoan.class, loan.offerId);
             if (held.isAccepted() && loan.units <= offer.map(this::available).orElseGet(() -> lendable(loan))) {
                 offer.ifPresent(taken -> take(taken, loan.units));
-                settlement.start(held.pot());
+                settlement.start(held);
             } else {
                 loan.moveTo(UnitLoanState.CANCELLED);
             }
         } else if (loan.isOpen()) {
-            settlement.receive(held.pot());
+            settlement.receive(held.pot(), held.pot().micros());
             if (!held.isAccepted()) {
                 new LoanMarks(books).call(settlement);
             }
@@ -186,7 +186,7 @@ public record UnitLoans(Books books) {
         Books.require(loan.isActive() || loan.isOwing(), "no units are out on this loan");
         if (micros > 0 && !loan.isCollecting) {
             loan.isCollecting = true;
-            books.cash.hold(Purpose.UNIT_COLLATERAL, id, borrower, micros, 0);
+            books.cash.request(Purpose.UNIT_COLLATERAL, id, borrower, micros, 0);
         }
         return id;
     }

@@ -1,8 +1,11 @@
-package org.calx.finance.internal;
+package org.calx.finance.internal.money;
 
 import java.util.Locale;
 import org.calx.finance.api.Common.Purpose;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Journal;
+import org.calx.service.money.Payment.Subject;
 
 /** Names what a payment is for, as activity and records show it. */
 public final class Purposes {
@@ -10,12 +13,28 @@ public final class Purposes {
 
     /** For a purpose that belongs to one kind of document. A fee or a return gets no subject. */
     public static PaymentPurpose of(Purpose purpose, long documentId) {
-        return of(purpose, subject(purpose), documentId);
+        return PaymentPurpose.of(word(purpose), subject(purpose), documentId);
     }
 
-    /** @param subject the kind of document, such as {@code loan} */
-    public static PaymentPurpose of(Purpose purpose, String subject, long documentId) {
-        return PaymentPurpose.of(purpose.name().toLowerCase(Locale.ROOT), subject, documentId);
+    /**
+     * Returns the label of a deal's hold or payment.
+     *
+     * @param units a number that is stored and logged with it
+     */
+    public static Journal.Label label(Purpose purpose, DealId deal, long units) {
+        return new Journal.Label(
+                new Subject(purpose.name(), deal.number(), units),
+                PaymentPurpose.of(word(purpose), deal.kind(), deal.number()));
+    }
+
+    /** Returns a purpose as legs and statements have it. */
+    public static String word(Purpose purpose) {
+        return purpose.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the deal of a purpose that belongs to one kind of document. */
+    public static DealId deal(Purpose purpose, long documentId) {
+        return new DealId(subject(purpose), documentId);
     }
 
     /** The kind of its document; null where several kinds share the purpose. */
