@@ -30,6 +30,7 @@ import org.calx.service.Problem;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.history.NettedService;
+import org.calx.service.internal.journal.SelfAudit;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.money.Payment;
@@ -77,6 +78,7 @@ final class Bridge implements NettedService {
         new CustomerMethods(this, methods).declare();
         new SignerMethods(this, methods).declare();
         new BridgeRecovery(this).declare(api);
+        SelfAudit.declare(runtime, api, new AuditedTransfers(cash));
         api.rejectRestrictedWith(BridgeErrors.NOT_ALLOWED).allowWhileRestricted("remove_destination", "claim");
     }
 
@@ -124,7 +126,7 @@ final class Bridge implements NettedService {
         if (link.isEmpty() && t.state == State.SENDING) {
             t.note = "waits until the venue serves chain " + t.chainId + " again";
         }
-        return link.map(found -> found.waits(book).view(t)).orElseGet(t::view);
+        return link.map(found -> found.view(book, t)).orElseGet(t::view);
     }
 
     /** One chain's store, for a round that begins now. */
@@ -202,6 +204,7 @@ final class Bridge implements NettedService {
         if (settings.portal() != null) {
             OneChainStore.adopt(new Book(sql, nowS()), settings.portal().chainId());
             cash.adoptOldPayments(new Book(sql, nowS()));
+            cash.openJournals(new Book(sql, nowS()));
         }
         return cursor;
     }

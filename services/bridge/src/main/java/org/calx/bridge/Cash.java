@@ -2,12 +2,21 @@ package org.calx.bridge;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.calx.bridge.api.Shapes.Kind;
 import org.calx.bridge.api.Shapes.State;
+import org.calx.bridge.internal.money.BridgeEntryType;
 import org.calx.model.AccountStatus;
 import org.calx.model.RejectReason;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Entry;
+import org.calx.service.internal.journal.Journal;
+import org.calx.service.internal.journal.JournalStore;
+import org.calx.service.internal.journal.Leg;
+import org.calx.service.internal.journal.Period;
+import org.calx.service.internal.journal.Pocket;
 import org.calx.service.money.Payment;
 import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
@@ -16,25 +25,95 @@ import org.calx.support.Money;
 import org.calx.view.AccountView;
 
 /**
- * Moves a transfer's cash. The bridge cannot create or destroy cash: it pays deposits from its own account and pays withdrawals into it,
+ * Moves a transfer's cash by entries. The bridge cannot create or destroy cash: it pays deposits from its own account and pays withdrawals into it,
  * through holds. A transfer has at most one open payment, which its state names.
  */
 record Cash(Payments payments, Settings settings) {
+    static final String POCKET = "amount";
+
     ServiceRuntime runtime() {
         return payments.runtime();
     }
 
     /** Puts a transfer into the state holding, paying or returning, and starts that state's payment. */
     Transfer start(Book book, Transfer t, State state) {
-        Subject subject = Subject.of(t.kind, t.id);
-        Money amount = new Money(t.micros);
-        PaymentPurpose purpose = PaymentPurpose.of(t.kind.name().toLowerCase(Locale.ROOT), "transfer", t.id);
+        Journal journal = journal(book);
+        DealId deal = t.dealId();
+        Journal.Label label =
+                new Journal.Label(Subject.of(t.kind, t.id), PaymentPurpose.of(purpose(t), deal.kind(), t.id));
+        String hold = BridgeEntryType.HOLD.word();
         switch (step(t, state)) {
-            case HOLD -> payments.hold(book.sql(), subject, payer(t), amount, purpose);
-            case CLAIM -> payments.claim(book.sql(), subject, payer(t), payee(t, state), amount, purpose);
-            case PAY -> payments.pay(book.sql(), subject, payer(t), payee(t, state), amount, purpose);
+            case HOLD -> journal.requestHold(deal, hold, payer(t), t.micros, label);
+            case CLAIM ->
+                journal.requestCollection(
+                        deal, hold, leg(t, Pocket.owed(payer(t)), Pocket.owed(payee(t, state))), label);
+            case PAY -> journal.post(paymentEntry(t, state), _ -> label);
         }
         return book.move(t, state, t.note);
+    }
+
+    /** Posts a hold that the exchange has made. */
+    void postHold(Book book, Transfer t) {
+        journal(book).post(holdEntry(t, BridgeEntryType.HOLD.word()));
+    }
+
+    /** Gives a lost transfer the entries of the hold and the payment that the log has. */
+    void restoreEntries(Book book, Transfer t) {
+        postHold(book, t);
+        journal(book).restore(paymentEntry(t, State.PAYING));
+    }
+
+    /** States what the transfers of a store without journals hold. Call it before any answer of the exchange is taken. */
+    void openJournals(Book book) {
+        if (new JournalStore(book.sql()).isEmpty()) {
+            holders(book).forEach(t -> journal(book).post(holdEntry(t, Entry.OPENING)));
+        }
+    }
+
+    /** Returns the transfers that {@linkplain #holdsCash hold cash}. */
+    List<Transfer> holders(Book book) {
+        return Stream.of(Kind.WITHDRAWAL, Kind.LOCK)
+                .flatMap(kind -> book.open(kind).stream())
+                .filter(this::holdsCash)
+                .toList();
+    }
+
+    /** Returns whether a transfer's hold is accepted, and its payment not posted yet. The bridge's own withdrawals hold nothing. */
+    boolean holdsCash(Transfer t) {
+        return switch (t.kind) {
+            case WITHDRAWAL -> t.state == State.SENDING && t.accountId != settings.accountId();
+            case LOCK -> t.state == State.LOCKED;
+            default -> false;
+        };
+    }
+
+    private Journal journal(Book book) {
+        return new Journal(payments, book.sql());
+    }
+
+    private Entry holdEntry(Transfer t, String type) {
+        return entry(t, type, Pocket.cash(payer(t)), held(t));
+    }
+
+    private Entry paymentEntry(Transfer t, State state) {
+        BridgeEntryType type = state == State.RETURNING ? BridgeEntryType.RETURN : BridgeEntryType.PAYMENT;
+        return entry(t, type.word(), held(t), Pocket.cash(payee(t, state)));
+    }
+
+    private Entry entry(Transfer t, String type, Pocket from, Pocket to) {
+        return new Entry(t.dealId(), type, Period.NONE, settings.currency(), List.of(leg(t, from, to)));
+    }
+
+    private Pocket held(Transfer t) {
+        return Pocket.held(t.dealId(), POCKET, payer(t));
+    }
+
+    private static Leg leg(Transfer t, Pocket from, Pocket to) {
+        return new Leg(purpose(t), from, to, t.micros);
+    }
+
+    private static String purpose(Transfer t) {
+        return t.kind.name().toLowerCase(Locale.ROOT);
     }
 
     /** Only a customer's hold fails for good; anything else is owed. */
@@ -72,8 +151,10 @@ record Cash(Payments payments, Settings settings) {
         } else if (t.state == State.RETURNING) {
             book.move(t, State.RETURNED, t.note);
         } else if (t.kind == Kind.DEPOSIT || t.isLostPayout) {
+            postHold(book, t);
             start(book, t, State.PAYING);
         } else {
+            postHold(book, t);
             book.move(t, t.kind == Kind.LOCK ? State.LOCKED : State.SENDING, null);
         }
     }

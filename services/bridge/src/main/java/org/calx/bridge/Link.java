@@ -1,9 +1,12 @@
 package org.calx.bridge;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
+import org.calx.bridge.api.ChainShapes.TransferView;
 import org.calx.bridge.api.Shapes.Health;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Node;
@@ -28,6 +31,7 @@ final class Link {
     private volatile long advancedS;
     private volatile Round.Sight sight;
     private volatile List<String> failures = List.of();
+    private volatile List<String> customerFailures = List.of();
 
     Link(Bridge bridge, Settings settings, Bridge.Wiring wiring) {
         this.bridge = bridge;
@@ -55,6 +59,22 @@ final class Link {
 
     Waits waits(Book book) {
         return new Waits(this, book.on(chainId()), failures, relayer.reverts());
+    }
+
+    /** A transfer as its customer sees it, who must not learn the nodes' addresses. */
+    TransferView view(Book book, Transfer t) {
+        new Waits(this, book.on(chainId()), customerFailures, relayer.reverts())
+                .reason(t)
+                .ifPresent(reason -> t.note = withoutAddresses(reason, nodes));
+        return t.view();
+    }
+
+    /** Replaces the longest name first, since one may begin with another. */
+    static String withoutAddresses(String text, List<Node> nodes) {
+        return nodes.stream()
+                .map(Node::toString)
+                .sorted(Comparator.comparingInt(String::length).reversed())
+                .reduce(text, (rest, name) -> rest.replace(name, "a node"));
     }
 
     Health health(Book book) {
@@ -93,6 +113,7 @@ final class Link {
 
     private void work(Books books) {
         Round current = new Round(settings, new Nodes(nodes, settings.nodeQuorum()), books, orders);
+        Optional<ChainException> failure = Optional.empty();
         try {
             current.read(sight).ifPresent(seen -> {
                 if (sight == null
@@ -106,10 +127,14 @@ final class Link {
                 }
             });
         } catch (ChainException e) {
-            current.problems().add(e.getMessage());
+            failure = Optional.of(e);
         } catch (RejectedExecutionException e) {
             return;
         }
+        customerFailures = Stream.concat(
+                        current.problems().stream(), failure.map(ChainException::customerMessage).stream())
+                .toList();
+        failure.map(ChainException::getMessage).ifPresent(current.problems()::add);
         // Messages hold block numbers, so they differ in each round of one outage.
         if (current.problems().size() > failures.size()) {
             LOG.log(

@@ -49,7 +49,7 @@ record LostTransfers(Cash cash, Book book) {
             deposit.id = idOf(undecided.get());
             deposit.chainId = book.chainId();
             deposit.createdS = book.nowS();
-            book.move(deposit, State.DONE, null);
+            cash.restoreEntries(book, book.move(deposit, State.DONE, null));
             confirm(undecided.get());
         } else if (!credits.isEmpty()) {
             new DoubtfulDeposits(cash, book).reportRepeat(deposit, idOf(credits.getFirst()));
@@ -103,9 +103,10 @@ record LostTransfers(Cash cash, Book book) {
         payout.accountId = moved.getFirst().accountId();
         if (moved.getLast().isHold()) {
             items().adoptHold(item.orElseThrow(), moved.getLast());
+            cash.postHold(book, payout);
             cash.start(book, payout, State.PAYING);
         } else {
-            book.save(payout);
+            cash.restoreEntries(book, book.save(payout));
         }
         confirm(item.orElseThrow());
         return true;

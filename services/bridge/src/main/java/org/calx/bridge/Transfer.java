@@ -8,6 +8,7 @@ import org.calx.bridge.api.Shapes.Kind;
 import org.calx.bridge.api.Shapes.State;
 import org.calx.bridge.chain.Order;
 import org.calx.grid.state.Amounts;
+import org.calx.service.internal.journal.DealId;
 
 /** One thing on its way between the venue and the chain, or one lock. It is stored as JSON of its public fields. */
 final class Transfer {
@@ -67,6 +68,10 @@ final class Transfer {
         this.kind = kind;
         this.state = state;
         this.accountId = accountId;
+    }
+
+    DealId dealId() {
+        return new DealId("transfer", id);
     }
 
     /** When time alone moves it on; 0 for never. */

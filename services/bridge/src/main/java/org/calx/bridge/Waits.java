@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.calx.bridge.api.ChainShapes.TransferView;
 import org.calx.bridge.api.Shapes.Kind;
 import org.calx.bridge.api.Shapes.State;
 import org.calx.model.AccountStatus;
@@ -21,17 +20,6 @@ import org.calx.service.Problem;
 record Waits(Link link, Book book, List<String> failures, Map<Long, String> reverts) {
     /** After this, an order that is not mined needs an operator. */
     private static final long OVERDUE_S = 1_800;
-
-    /** A transfer as its customer sees it. */
-    TransferView view(Transfer t) {
-        reason(t).ifPresent(reason -> t.note = forCustomer(reason));
-        return t.view();
-    }
-
-    /** Nodes' addresses, and the files of keys and PINs, are for operators. A key's failure ends the round, so it comes last. */
-    static String forCustomer(String reason) {
-        return reason.replaceAll("the node \\S+", "a node").replaceFirst("(a key cannot sign): .*", "$1");
-    }
 
     /** The orders that the chain rejects, or that are overdue. */
     Stream<Problem> problems() {
@@ -48,7 +36,7 @@ record Waits(Link link, Book book, List<String> failures, Map<Long, String> reve
                         t.kind.name().toLowerCase(Locale.ROOT) + " " + t.id + " " + sending(t)));
     }
 
-    private Optional<String> reason(Transfer t) {
+    Optional<String> reason(Transfer t) {
         if (t.state == State.SENDING) {
             return Optional.of(sending(t));
         }

@@ -24,7 +24,11 @@ abstract class BridgeTestBase {
 
     @AfterEach
     void close() {
-        world.close();
+        try {
+            world.audit();
+        } finally {
+            world.close();
+        }
     }
 
     String health() {

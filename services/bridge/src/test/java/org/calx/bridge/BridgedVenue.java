@@ -320,6 +320,10 @@ final class BridgedVenue implements AutoCloseable {
         return as(account).call("private/" + method, named, JsonNode.class);
     }
 
+    void audit() {
+        assertThat(bridge.runtime.recovery().auditAll()).isEmpty();
+    }
+
     List<String> problems() {
         return service.problems().stream().map(Problem::text).toList();
     }

@@ -64,7 +64,11 @@ class ChainsTest {
 
     @AfterEach
     void close() {
-        chains.close();
+        try {
+            world.audit();
+        } finally {
+            chains.close();
+        }
     }
 
     private void fillVaults(String config) throws IOException {

@@ -23,6 +23,7 @@ import org.calx.service.account.AccountFact;
 import org.calx.service.internal.facts.Fact;
 import org.calx.service.internal.facts.FactClient;
 import org.calx.service.internal.facts.SharedFacts;
+import org.calx.service.internal.journal.SelfAudit;
 import org.calx.service.method.ServiceApi;
 import org.calx.view.Detail;
 
@@ -146,6 +147,7 @@ public final class FinanceProvider implements ServiceProvider {
         new LeaseMethods(service, methods).declare();
         service.ledgerLink.declare(api, methods);
         new FinanceRecovery(service, Settings.of(config).currency()).declare(runtime.recovery(), api);
+        SelfAudit.declare(runtime, api, new AuditedDeals(service));
         SharedFacts.FINANCED_STAKE.serve(api, _ -> service.transact(books -> new FinancedStake(books).total()));
         api.rejectRestrictedWith(FinanceErrors.WRONG_STATE)
                 .allowWhileRestricted(

@@ -71,7 +71,7 @@ final class FinanceRecovery implements DealHooks {
     }
 
     private static Optional<? extends Document> find(Books books, String key) {
-        return new Deals(books).find(new DealId(DealHooks.kind(key), DealHooks.number(key)));
+        return new DealDocuments(books).find(new DealId(DealHooks.kind(key), DealHooks.number(key)));
     }
 
     @Override

@@ -171,7 +171,7 @@ final class FinanceService implements NettedService {
 
     @Override
     public long resume(Transaction sql, long cursor) {
-        run(sql, books -> new Deals(books).openJournals());
+        run(sql, books -> new DealDocuments(books).openJournals());
         return cursor;
     }
 
@@ -277,7 +277,7 @@ final class FinanceService implements NettedService {
             case REDEMPTION -> new Funds(books).onPayout(held);
             default -> throw new IllegalStateException("nothing is held for " + held.purpose());
         }
-        Document deal = new Deals(books)
+        Document deal = new DealDocuments(books)
                 .find(Purposes.deal(held.purpose(), held.documentId()))
                 .orElseThrow();
         books.postReturn(deal, held.pot(), held.accountId());

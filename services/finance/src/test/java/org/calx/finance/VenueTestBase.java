@@ -58,6 +58,7 @@ abstract class VenueTestBase {
     /** Checks the service's documents against each other, against its payments and against the exchange's holds. */
     void audit() {
         venue.work();
+        assertThat(venue.finance.runtime.recovery().auditAll()).isEmpty();
         ((FinanceService) venue.finance.service).transact(books -> {
             Pot all = new Pot();
             Consumer<Pot> count =

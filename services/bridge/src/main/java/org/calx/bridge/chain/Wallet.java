@@ -63,7 +63,7 @@ public final class Wallet {
             }
             throw key.mismatch();
         } catch (UserError e) {
-            throw new ChainException("a key cannot sign: " + e.getMessage(), false);
+            throw new ChainException("a key cannot sign", e);
         }
     }
 

@@ -73,6 +73,11 @@ public record Journal(Payments payments, Transaction sql) {
         });
     }
 
+    /** Appends an entry that the store has lost, and sends nothing, because the exchange has moved its cash already. */
+    public void restore(Entry entry) {
+        new JournalStore(sql).append(entry, payments.clockS().getAsLong());
+    }
+
     private static Optional<EntryNote> note(DealId deal, String type, Period period) {
         return Optional.of(new EntryNote(deal.toString(), type, period.fromS(), period.toS()));
     }

@@ -3,8 +3,11 @@ package org.calx.finance;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.delivery.Policy;
 import org.calx.finance.delivery.Receivable;
@@ -29,7 +32,7 @@ import org.calx.service.internal.journal.JournalStore;
 import org.calx.service.internal.journal.Period;
 
 /** The documents that have a journal. */
-record Deals(Books books) {
+record DealDocuments(Books books) {
     private static final List<Class<? extends Document>> TYPES = List.of(
             Facility.class,
             Receivable.class,
@@ -49,6 +52,26 @@ record Deals(Books books) {
                 .filter(type -> Books.kindOf(type).equals(deal.kind()))
                 .findFirst()
                 .flatMap(type -> books.find(type, deal.number()));
+    }
+
+    /** Returns the deals that may hold cash. */
+    List<DealId> open() {
+        Set<DealId> deals = new LinkedHashSet<>();
+        for (Document holder : holders()) {
+            deals.add(holder.dealId());
+            holder.pots().keySet().forEach(place -> deals.add(place.deal()));
+        }
+        return List.copyOf(deals);
+    }
+
+    /** Returns the micros in each of a deal's pots, by the name of its pocket. */
+    Map<String, Long> heldMicros(DealId deal) {
+        Stream<? extends Document> holders =
+                Fund.ORDER.equals(deal.kind()) ? books.open(Fund.class).stream() : find(deal).stream();
+        return holders.flatMap(holder -> holder.pots().entrySet().stream())
+                .filter(pot -> pot.getKey().deal().equals(deal))
+                .collect(Collectors.toMap(
+                        pot -> pot.getKey().name(), pot -> pot.getValue().micros()));
     }
 
     /** Returns all that may hold cash. A quote that has ended still holds that of its pending deals. */
