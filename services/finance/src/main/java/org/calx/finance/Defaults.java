@@ -166,13 +166,12 @@ record Defaults(Books books) {
             return Optional.of("Unless it pays: calx clearing default declare --account %d")
                     .filter(_ -> open.isUnpaid && open.stage == DefaultStage.OCCURRED);
         }
-        if (open.waitingFor.contains(Estate.POSITIONS) && open.unpaidMicros() > 0 && !open.isWaiting) {
+        if (open.awaitsPositions && open.unpaidMicros() > 0 && !open.isWaiting) {
             return Optional.of(
                     "Cancel its orders with calx venue account block, and end its positions and deliveries: calx clearing default auction --account %1$d --open --reserve 0, or calx clearing position tear-up --account %1$d --instrument NAME");
         }
-        boolean isStalled = books.nowS > open.sinceS + MAX_AUCTIONS * books.settings.auctionDays() * Books.DAY_S
-                && open.waitingFor.stream()
-                        .anyMatch(asset -> asset.startsWith(Estate.AUCTION) || asset.startsWith(Estate.FUNDS));
+        boolean isStalled =
+                books.nowS > open.sinceS + MAX_AUCTIONS * books.settings.auctionDays() * Books.DAY_S && open.awaitsSale;
         return Optional.of("It still waits for " + String.join(", ", open.waitingFor)
                         + ". To end it without those: calx clearing default finish --account %d")
                 .filter(_ -> isStalled);

@@ -27,10 +27,6 @@ final class Estate {
     /** Starts the tag of a command about a default, which its number follows. */
     static final String TAG = "default ";
 
-    static final String AUCTION = "the auction of loan ";
-    static final String FUNDS = "funds in ";
-    static final String POSITIONS = "positions, orders or deliveries";
-
     /** How often the exchange looks for assets that have become usable. */
     private static final long RAISE_EVERY_S = 3_600;
 
@@ -56,11 +52,13 @@ final class Estate {
                 && !Commitments.of(books, open.accountId).closedOut()
                 && !(isFinishing && books.nowS > open.sinceS + RAISE_EVERY_S)) {
             open.waitingFor = List.of("the close-out in the compute market");
+            open.awaitsPositions = false;
+            open.awaitsSale = false;
             return;
         }
         creditors.loans().forEach(loan -> new Foreclosure(books).closeOut(loan, isFinishing));
         creditors.refresh();
-        open.waitingFor = assets();
+        listAssets();
         if (!open.isWaiting && !books.cash.isMoving(open.accountId)) {
             step();
         }
@@ -139,13 +137,14 @@ final class Estate {
                                                 && delivery.status() == DeliveryStatus.RUNNING));
     }
 
-    /** What may still bring cash. */
-    private List<String> assets() {
+    /** Notes in the case what may still bring cash. */
+    private void listAssets() {
         int id = open.accountId;
         AccountReport report = Commitments.of(books, id);
         List<String> found = new ArrayList<>();
-        if (isTrading()) {
-            found.add(POSITIONS);
+        open.awaitsPositions = isTrading();
+        if (open.awaitsPositions) {
+            found.add("positions, orders or deliveries");
         }
         List<AccountView> house = Stream.concat(
                         Stream.of(id),
@@ -154,17 +153,21 @@ final class Estate {
                                 .map(ExchangeEvent.AccountAssigned::accountId))
                 .map(books.venue.accounts()::get)
                 .toList();
-        Stream.of(Currency.values())
+        List<Currency> funded = Stream.of(Currency.values())
                 .filter(each ->
                         house.stream().anyMatch(own -> own.coverMicros(each) > 0 || own.fundPartMicros(each) > 0))
-                .forEach(each -> found.add(FUNDS + each));
+                .toList();
+        funded.forEach(each -> found.add("funds in " + each));
+        open.awaitsSale = !funded.isEmpty() || creditors.loans().stream().anyMatch(Facility::isAtAuction);
         if (report.awaitsCash()
                 || house.stream()
                         .flatMap(own -> books.venue.obligations().holds(own.accountId).stream())
                         .anyMatch(hold -> hold.heldMicros() > 0)) {
             found.add("cash in running deals");
         }
-        creditors.loans().stream().filter(Facility::isAtAuction).forEach(loan -> found.add(AUCTION + loan.id));
+        creditors.loans().stream()
+                .filter(Facility::isAtAuction)
+                .forEach(loan -> found.add("the auction of loan " + loan.id));
         if (!books.owned(Title.class, id).isEmpty()) {
             found.add("titles");
         }
@@ -172,6 +175,6 @@ final class Estate {
                 .filter(hours -> hours.contract() && hours.earning())
                 .forEach(hours -> found.add("the rent of contract " + hours.lease()));
         found.addAll(new Interests(books).investments(id));
-        return found;
+        open.waitingFor = found;
     }
 }

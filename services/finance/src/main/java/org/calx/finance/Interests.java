@@ -3,6 +3,7 @@ package org.calx.finance;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Predicate;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.credit.Title;
 import org.calx.finance.delivery.Policy;
@@ -24,17 +25,25 @@ record Interests(Books books) {
 
     /** One description for each, such as {@code loan 3}; empty if the account may be closed. */
     List<String> of(int accountId) {
+        return list(accountId, false);
+    }
+
+    private List<String> list(int accountId, boolean onlyInvestments) {
+        Predicate<Document> counts = deal -> !onlyInvestments || !isDebtOf(deal, accountId);
         List<String> found = new ArrayList<>();
-        found.addAll(asParty(Facility.class, "loan", accountId));
-        found.addAll(asParty(Receivable.class, "receivable", accountId));
+        found.addAll(asParty(Facility.class, "loan", accountId, counts));
+        found.addAll(asParty(Receivable.class, "receivable", accountId, counts));
         found.addAll(asParty(Policy.class, "policy", accountId));
         found.addAll(asParty(Swap.class, "swap", accountId));
         found.addAll(asParty(UnitBid.class, "bid", accountId));
         found.addAll(asParty(FxQuote.class, "currency quote", accountId));
         found.addAll(asParty(FxDeal.class, "currency deal", accountId));
         found.addAll(asParty(Pool.class, "pool", accountId));
-        new UnitLoans(books).running(accountId).forEach(loan -> found.add("unit loan " + loan.id));
-        books.owned(Title.class, accountId).forEach(title -> found.add("title " + title.id));
+        new UnitLoans(books)
+                .running(accountId).stream().filter(counts).forEach(loan -> found.add("unit loan " + loan.id));
+        if (!onlyInvestments) {
+            books.owned(Title.class, accountId).forEach(title -> found.add("title " + title.id));
+        }
         books.open(Security.class).stream()
                 .filter(security -> security.held(accountId) > 0)
                 .forEach(security -> found.add(
@@ -45,9 +54,11 @@ record Interests(Books books) {
         books.open(Fund.class).stream()
                 .filter(fund -> fund.orders.stream().anyMatch(order -> order.accountId() == accountId))
                 .forEach(fund -> found.add("an order for " + books.get(Security.class, fund.securityId).symbol));
-        books.settings.funds().stream()
-                .filter(fund -> fund.accountId() == accountId || fund.managerId() == accountId)
-                .forEach(fund -> found.add("fund " + fund.symbol()));
+        if (!onlyInvestments) {
+            books.settings.funds().stream()
+                    .filter(fund -> fund.accountId() == accountId || fund.managerId() == accountId)
+                    .forEach(fund -> found.add("fund " + fund.symbol()));
+        }
         if (books.cash.isMoving(accountId)) {
             found.add("a payment in flight");
         }
@@ -72,18 +83,22 @@ record Interests(Books books) {
 
     /** Those that may bring the account cash, apart from titles and its own debts. */
     List<String> investments(int accountId) {
-        List<String> found = new ArrayList<>(of(accountId));
-        books.owned(Facility.class, accountId).forEach(loan -> found.remove("loan " + loan.id));
-        books.owned(Receivable.class, accountId).forEach(sale -> found.remove("receivable " + sale.id));
-        books.owned(UnitLoan.class, accountId).stream()
-                .filter(UnitLoan::isOwing)
-                .forEach(loan -> found.remove("unit loan " + loan.id));
-        found.removeIf(interest -> interest.startsWith("title ") || interest.startsWith("fund "));
-        return found;
+        return list(accountId, true);
+    }
+
+    /** An active loan of units is no mere debt, since some of its collateral may come back. */
+    private static boolean isDebtOf(Document deal, int accountId) {
+        return deal.accountId == accountId && !(deal instanceof UnitLoan loan && loan.isActive());
     }
 
     private List<String> asParty(Class<? extends Document> type, String name, int accountId) {
+        return asParty(type, name, accountId, _ -> true);
+    }
+
+    private List<String> asParty(
+            Class<? extends Document> type, String name, int accountId, Predicate<Document> counts) {
         return books.open(type).stream()
+                .filter(counts)
                 .filter(document ->
                         document.accountId == accountId && !(document instanceof Receivable sale && sale.isDischarged)
                                 || isCounterparty(document, accountId))

@@ -81,7 +81,7 @@ record LostCredit(Books books) {
     private void restore(String deal, String base64) {
         try {
             byte[] json = Base64.getDecoder().decode(base64);
-            if (deal.startsWith(TITLE)) {
+            if (TITLE.equals(DealHooks.kind(deal))) {
                 restore(ApiJson.MAPPER.readValue(json, Title.class));
             } else {
                 restore(ApiJson.MAPPER.readValue(json, Facility.class));

@@ -28,6 +28,12 @@ public final class DefaultCase extends Document {
     public List<Debt> debts = new ArrayList<>();
     public List<String> waitingFor = List.of();
 
+    /** Whether it waits for the account's positions, orders or deliveries. */
+    public boolean awaitsPositions;
+
+    /** Whether it waits for an auction or for funds, which an operator may give up. */
+    public boolean awaitsSale;
+
     /** When the exchange last raised cash for it. */
     public long raisedS;
 
