@@ -49,6 +49,7 @@ import org.calx.service.Problem;
 import org.calx.service.ServiceProvider;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
+import org.calx.service.store.Transaction;
 import org.calx.testkit.process.ToolCache;
 import org.calx.testkit.service.HostedService;
 import org.calx.testkit.venue.ClockedVenue;
@@ -318,6 +319,10 @@ final class BridgedVenue implements AutoCloseable {
         Map<Object, Object> named = new HashMap<>();
         IntStream.range(0, params.length / 2).forEach(i -> named.put(params[2 * i], params[2 * i + 1]));
         return as(account).call("private/" + method, named, JsonNode.class);
+    }
+
+    <T> T transact(Function<Transaction, T> work) {
+        return bridge.runtime.transact(work);
     }
 
     void audit() {

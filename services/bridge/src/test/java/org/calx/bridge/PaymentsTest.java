@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
 import org.calx.bridge.chain.Transactor;
 import org.calx.bridge.tool.Cosigner;
 import org.calx.model.AccountStatus;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.JournalStore;
+import org.calx.service.internal.journal.PostedEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,6 +39,26 @@ class PaymentsTest extends BridgeTestBase {
     private void approve(long id, Transactor to, long dollars) {
         IntStream.of(2, 3)
                 .forEach(n -> world.cosigner(n).approve(id, to.wallet().address(), BigDecimal.valueOf(dollars)));
+    }
+
+    @Test
+    void aWithdrawalThatIsHeldAtTheUpgradeGetsAnOpeningEntry() {
+        world.deposit(world.alice, ALICE, 1_000);
+        world.finalise();
+        DealId withdrawal = new DealId("transfer", world.withdraw(ALICE, world.bob, 400));
+        world.work();
+        for (String table : List.of("calx_entry", "calx_leg", "calx_deal_entry", "calx_pocket")) {
+            world.transact(sql -> sql.update("DELETE FROM " + table + " WHERE TRUE"));
+        }
+
+        world.restart();
+        world.work();
+        world.audit();
+        world.settle();
+
+        List<PostedEntry> entries = world.transact(sql -> new JournalStore(sql).of(withdrawal, 0, 10));
+        assertThat(entries).map(posted -> posted.entry().type()).containsExactly("opening", "payment");
+        assertThat(world.gain(ALICE)).isEqualTo(600);
     }
 
     @Test

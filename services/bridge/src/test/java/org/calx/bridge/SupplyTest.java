@@ -59,6 +59,7 @@ class SupplyTest {
             chains.settle();
             assertNothingIsLost();
             changeAFinalBlock();
+            world.audit();
         }
     }
 

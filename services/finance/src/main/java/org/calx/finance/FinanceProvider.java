@@ -10,12 +10,16 @@ import java.util.stream.Collectors;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.config.ConfigFile;
 import org.calx.finance.api.FinanceErrors;
+import org.calx.finance.internal.holdings.FinancedStake;
+import org.calx.finance.internal.methods.FinanceMethods;
+import org.calx.finance.internal.recovery.FinanceRecovery;
+import org.calx.finance.internal.service.AuditedDeals;
+import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Settings;
 import org.calx.model.Privilege;
 import org.calx.service.Peer;
 import org.calx.service.Service;
-import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceProvider;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.VenueFact;
@@ -138,14 +142,8 @@ public final class FinanceProvider implements ServiceProvider {
                 client(config, SharedFacts.LEASE_REVENUE),
                 custodians(config),
                 isInConsortium(config));
-        Methods methods = new Methods(new ServiceMethods<>(runtime, api, service::transact));
-        new CreditMethods(service, methods).declare();
-        new InvestorMethods(methods).declare();
-        new UnitLoanMethods(methods).declare();
-        new CurrencyMethods(methods).declare();
-        new ClaimMethods(methods).declare();
-        new LeaseMethods(service, methods).declare();
-        service.ledgerLink.declare(api, methods);
+        FinanceMethods.declare(runtime, api, service);
+        service.ledgerLink.declare(api);
         new FinanceRecovery(service, Settings.of(config).currency()).declare(runtime.recovery(), api);
         SelfAudit.declare(runtime, api, new AuditedDeals(service));
         SharedFacts.FINANCED_STAKE.serve(api, _ -> service.transact(books -> new FinancedStake(books).total()));

@@ -1,2 +1,2 @@
-/** The finance service: its registration, its timed work and its methods. */
+/** The finance service's registration. Each subject has a package below this one. */
 package org.calx.finance;

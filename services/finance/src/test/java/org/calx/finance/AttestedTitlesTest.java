@@ -10,6 +10,7 @@ import java.util.Set;
 import org.calx.finance.api.Collateral.MachineState;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.credit.Machines;
+import org.calx.finance.internal.service.FinanceService;
 import org.junit.jupiter.api.Test;
 
 class AttestedTitlesTest extends VenueTestBase {

@@ -50,7 +50,12 @@ class CurrencyExchangeTest {
 
     @AfterEach
     void close() {
-        venue.close();
+        try {
+            venue.work();
+            assertThat(venue.finance.runtime.recovery().auditAll()).isEmpty();
+        } finally {
+            venue.close();
+        }
     }
 
     /** The change of an account's cash, by the exchange. Held cash counts as gone. */

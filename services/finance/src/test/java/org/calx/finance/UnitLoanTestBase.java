@@ -8,6 +8,7 @@ import static org.calx.finance.Venue.LENDER;
 import java.time.Duration;
 import org.calx.finance.api.Investing.Holding;
 import org.calx.finance.internal.lending.UnitLoanApi.UnitLoanView;
+import org.calx.finance.internal.service.FinanceService;
 import org.calx.model.MarketPhase;
 import org.junit.jupiter.api.BeforeEach;
 

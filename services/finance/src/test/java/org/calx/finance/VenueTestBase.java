@@ -18,6 +18,7 @@ import org.calx.finance.delivery.Policy;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.fund.Fund;
 import org.calx.finance.internal.lending.UnitLoan;
+import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;

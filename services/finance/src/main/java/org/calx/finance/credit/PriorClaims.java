@@ -14,7 +14,7 @@ import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.deal.Fleet;
 import org.calx.finance.deal.RentCurve;
 import org.calx.finance.delivery.Receivable;
-import org.calx.finance.internal.Commitments;
+import org.calx.finance.internal.standing.Commitments;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;

@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.calx.finance.api.Leasing.SignedLease;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.delivery.LeaseContract.Facts;
-import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.standing.Standing;
 import org.calx.finance.state.Books;
 import org.calx.model.Rating;
 import org.calx.service.method.ApiException;

@@ -6,7 +6,7 @@ import org.calx.finance.credit.Covenants;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.credit.Title;
 import org.calx.finance.credit.Titles;
-import org.calx.finance.internal.Standing;
+import org.calx.finance.internal.standing.Standing;
 import org.calx.finance.state.Books;
 
 /** Ties a sale of rent to the GPUs that earn it, and keeps it from taking what their lenders rely on. */

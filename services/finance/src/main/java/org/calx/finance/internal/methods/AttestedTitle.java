@@ -1,0 +1,11 @@
+package org.calx.finance.internal.methods;
+
+import org.calx.service.method.Field;
+
+/** How much of a title is known to be genuine and to have no other title. */
+record AttestedTitle(
+        @Field("The title.") long titleId,
+        @Field("Its GPUs.") int gpus,
+
+        @Field("Those that have proved their identity within the last hour.")
+        int attestedGpus) {}

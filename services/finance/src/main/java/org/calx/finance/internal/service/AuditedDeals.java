@@ -1,0 +1,20 @@
+package org.calx.finance.internal.service;
+
+import java.util.List;
+import java.util.Map;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Deals;
+import org.calx.service.store.Transaction;
+
+/** Gives the self-audit the deals' own figures. The service keeps no document in memory. */
+public record AuditedDeals(FinanceService service) implements Deals {
+    @Override
+    public List<DealId> open(Transaction sql) {
+        return service.within(sql, books -> new DealDocuments(books).open());
+    }
+
+    @Override
+    public Map<String, Long> heldMicros(Transaction sql, DealId deal) {
+        return service.within(sql, books -> new DealDocuments(books).heldMicros(deal));
+    }
+}
