@@ -10,8 +10,10 @@ import java.util.function.Consumer;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.service.GridService;
+import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Grid;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +24,8 @@ class LeaseOwnersTest extends MarketTestBase {
         market.cluster(SELLER, 1, "3.60", 0);
         long id = market.rent(ALICE, h100(8, 1, Tier.STANDARD)).leaseId();
 
-        runAndRestart(grid -> new LeaseMoney(grid).release(grid.leases.get(id), 800_000));
+        runAndRestart(
+                grid -> new Escrow(grid).journal().release(Purpose.RENT, Held.rent(grid.leases.get(id)), 800_000));
         assertThat(market.grid.service.holdings(ALICE).leases().getFirst().held())
                 .isEqualByComparingTo("28.00");
 

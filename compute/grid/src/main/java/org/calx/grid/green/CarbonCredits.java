@@ -36,7 +36,7 @@ public final class CarbonCredits {
         this.carbon = carbon;
         lots = new Lots(
                 grid,
-                escrow,
+                escrow.journal(),
                 new Lots.Kind("carbon credits", "carbon_credit", "grams", "project, vintage", Escrow.Kind.CREDITS),
                 (_, _) -> {});
         escrow.onAnswer(Escrow.Kind.CREDITS, lots::onHold);

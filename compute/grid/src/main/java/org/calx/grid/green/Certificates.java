@@ -37,7 +37,7 @@ public final class Certificates {
         this.grid = grid;
         lots = new Lots(
                 grid,
-                escrow,
+                escrow.journal(),
                 new Lots.Kind(
                         "certificates", "certificate", "wh", "region, hour, technology", Escrow.Kind.CERTIFICATES),
                 (lease, wh) -> grid.changed(lease).greenWh += wh);

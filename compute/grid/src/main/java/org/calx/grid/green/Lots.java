@@ -7,8 +7,13 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.GridDeals;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.money.Sale;
 import org.calx.grid.internal.state.Commission;
@@ -25,7 +30,7 @@ import org.calx.support.Rounding;
  * A table of serial numbers that are split as needed, bought, and retired once against a lease. Prices are for a million of the smallest
  * unit: a MWh or a tonne.
  */
-record Lots(Grid grid, Escrow escrow, Kind kind, ObjLongConsumer<Lease> onRetired) {
+record Lots(Grid grid, GridJournal journal, Kind kind, ObjLongConsumer<Lease> onRetired) {
     static final String ACTIVE = "lease IS NULL AND purchase IS NULL";
 
     private static final long PRICED_UNITS = 1_000_000;
@@ -100,7 +105,7 @@ record Lots(Grid grid, Escrow escrow, Kind kind, ObjLongConsumer<Lease> onRetire
         long costMicros = bought.stream().mapToLong(Lot::costMicros).sum();
         if (!bought.isEmpty()) {
             bought.forEach(lot -> update(lot, "purchase = ?", lease.id));
-            escrow.hold(kind.hold, lease.accountId, costMicros, lease.id);
+            journal.requestHold(kind.hold, purpose(), transit(lease), costMicros);
         }
         return new Taken(
                 own.stream().mapToLong(Lot::amount).sum(),
@@ -125,15 +130,26 @@ record Lots(Grid grid, Escrow escrow, Kind kind, ObjLongConsumer<Lease> onRetire
             owed.merge(lot.accountId, lot.costMicros(), Long::sum);
             retire(lease, lot);
         }
-        PaymentCause cause = PaymentCause.ofLease(
-                lease.id, kind.hold == Escrow.Kind.CREDITS ? Purpose.CARBON_CREDITS : Purpose.CERTIFICATES);
+        Held price = transit(lease);
+        Posting posting = journal.begin(GridEntryType.GREEN_PURCHASE, lease)
+                .hold(purpose(), lease.accountId, price, hold.micros());
         owed.forEach((seller, micros) -> {
             Sale.offBill(grid, lease, kind.name, grid.nowS()).add(lease.accountId, seller, micros, 0);
             long taxMicros = new ProviderTax(grid).take(seller, 0, micros);
-            escrow.pay(lease.accountId, seller, micros - taxMicros, cause);
-            escrow.pay(lease.accountId, Commission.PAYEE_ID, taxMicros, cause);
+            Flow flow = new Flow(purpose(), lease.accountId, seller, Flow.Booking.NONE);
+            posting.pay(flow, price, micros - taxMicros)
+                    .pay(flow, Posting.Part.TAX, price, Commission.PAYEE_ID, taxMicros);
         });
+        posting.post();
         grid.note(lease, "bought and retired " + kind.name + " for " + Amounts.decimal(hold.micros()));
+    }
+
+    private Purpose purpose() {
+        return kind.hold == Escrow.Kind.CREDITS ? Purpose.CARBON_CREDITS : Purpose.CERTIFICATES;
+    }
+
+    private static Held transit(Lease lease) {
+        return Held.transit(GridDeals.of(lease), lease.accountId);
     }
 
     private void update(Lot lot, String changes, Object... arguments) {

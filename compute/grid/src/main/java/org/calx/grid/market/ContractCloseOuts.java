@@ -66,9 +66,7 @@ record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities 
         // The paid months keep their price, so a rise on them stays secured.
         long keptMicros =
                 Math.clamp(value.riseMicros(month -> !repriced.contains(month)), 0, contract.provider.heldMicros);
-        contract.provider.takeHeld(keptMicros);
-        securities.releaseAll(contract);
-        contract.provider.addHeld(keptMicros);
+        securities.releaseAll(contract, keptMicros);
         contract.reason =
                 "closed out in the provider's default, for %s to the %s; the machines run on at the index until the buyer terminates"
                         .formatted(

@@ -12,7 +12,8 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
@@ -114,7 +115,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
             taken.costMicros = costMicros;
             remove(taken);
         }
-        new LeaseMoney(grid).coverResaleLoss(offer, bought, costMicros);
+        leases.journal.leases().coverResaleLoss(Held.order(offer), bought, costMicros);
         leases.settlement.countResaleLoss(
                 grid.leases.find(contract.months.getFirst().leaseId).orElseThrow(), bought.coverMicros);
     }
@@ -144,7 +145,6 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
                         .lease(contract.accountId, Lease.Origin.HEDGE, null))
                 .toList();
         long rentMicros = new ContractValue(grid, contract).rentMicros(month);
-        contract.buyer.takeHeld(rentMicros);
         for (Lease lease : parts) {
             long micros = lease == parts.getLast()
                     ? rentMicros
@@ -154,7 +154,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
             lease.region = lot.region;
             lease.contractId = contract.id;
             lease.userId = contract.userId;
-            new LeaseMoney(grid).confirmHold(lease, micros);
+            leases.journal.fund(Purpose.RENT, Held.security(contract, contract.buyer), Held.rent(lease), micros);
             new LeaseStates(grid).move(lease, LeaseState.RESERVED);
             leases.open(lease);
             grid.note(lease, "month " + (contract.months.indexOf(month) + 1) + " of contract " + contract.id);

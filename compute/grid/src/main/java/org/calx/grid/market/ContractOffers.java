@@ -7,7 +7,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -58,7 +58,7 @@ record ContractOffers(Grid grid, Leases leases, LeaseBook book) {
         offer.isResale = true;
         offer.isUnpaid = true;
         offer.leaseId = lot.id;
-        new LeaseMoney(grid).secure(offer, unpaid.lossMicros(offer, offer.nodes));
+        Held.setRequested(offer, unpaid.lossMicros(offer, offer.nodes));
         if (offer.heldMicros > 0) {
             leases.checkBudget(offer.accountId, offer.heldMicros);
         }

@@ -44,8 +44,8 @@ record ContractRules(Grid grid) {
         }
     }
 
-    /** Binds the provider of a converted lease, whose rent is held whole. The contract takes over the provider's deposit. */
-    void makeFirm(Lease converted, Conversion conversion) {
+    /** Binds the provider of a converted lease, whose rent is held whole. */
+    FirmContract makeFirm(Lease converted, Conversion conversion) {
         FirmContract contract = new FirmContract();
         contract.id = converted.id;
         contract.sign();
@@ -58,14 +58,13 @@ record ContractRules(Grid grid) {
         contract.priceMicros = converted.priceMicros();
         contract.basisMicros = conversion.basisMicros;
         contract.provider.depositPercent = conversion.depositPercent;
-        contract.provider.addHeld(ConversionSecurity.takeDeposit(grid.changed(conversion)));
         FirmContract.Month month = new FirmContract.Month();
         month.startS = converted.startS;
         month.endS = converted.endS;
         month.priceMicros = contract.priceMicros;
         month.leaseId = converted.id;
         contract.months.add(month);
-        grid.contracts.add(contract);
+        return grid.contracts.add(contract);
     }
 
     /** Whether its hours belong to a tendered contract, whose whole rent a lender can count on. */

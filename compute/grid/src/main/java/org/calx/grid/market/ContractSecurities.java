@@ -8,8 +8,11 @@ import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.api.ContractApi.GuaranteeContract;
 import org.calx.grid.internal.contracts.ContractNotices;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
@@ -20,7 +23,7 @@ import org.calx.grid.state.Grid;
 import org.calx.service.method.ApiException;
 
 /** Keeps the security of firm contracts at what the curve requires. */
-record ContractSecurities(Grid grid, Escrow escrow) {
+record ContractSecurities(Grid grid, GridJournal journal) {
     /** How long after a rejected hold the next one is tried. */
     static final long RETRY_S = Amounts.HOUR_S;
 
@@ -34,11 +37,23 @@ record ContractSecurities(Grid grid, Escrow escrow) {
     void hold(FirmContract contract, Party party, long rentMicros, long securityMicros) {
         grid.changed(contract);
         party.requestHold(rentMicros, securityMicros);
-        escrow.hold(
+        journal.requestHold(
                 Escrow.Kind.CONTRACT,
-                party.accountId,
-                party.pendingMicros,
-                PaymentCause.ofContract(contract.id, rentMicros > 0 ? Purpose.RENT : Purpose.BOND));
+                rentMicros > 0 ? Purpose.RENT : Purpose.BOND,
+                Held.security(contract, party),
+                party.pendingMicros);
+    }
+
+    /** Takes the exchange's answer to a party's hold. */
+    void onHold(FirmContract contract, Party party, boolean isAccepted) {
+        if (isAccepted) {
+            Held security = Held.security(contract, party);
+            journal.begin(GridEntryType.CONTRACT_HOLD, contract)
+                    .hold(Purpose.RENT, party.accountId, security, party.pendingRentMicros)
+                    .hold(Purpose.BOND, party.accountId, security, party.pendingMicros - party.pendingRentMicros)
+                    .post();
+        }
+        party.finishHold();
     }
 
     /** Calls for what is missing, or returns what is not needed. */
@@ -61,7 +76,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
         }
         long surplusMicros = Math.min(party.heldMicros - keptMicros(contract, side), -missingMicros);
         if (-missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN && surplusMicros > 0) {
-            release(contract, party, surplusMicros);
+            journal.release(Purpose.BOND, Held.security(contract, party), surplusMicros);
         }
     }
 
@@ -98,24 +113,24 @@ record ContractSecurities(Grid grid, Escrow escrow) {
         }
     }
 
-    private void release(FirmContract contract, Party party, long micros) {
-        grid.changed(contract);
-        party.takeHeld(micros);
-        escrow.release(party.accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND));
-    }
-
-    /** Returns all security of both parties and their guarantors, except a deposit that waits for an investor. */
-    void releaseAll(FirmContract contract) {
+    /**
+     * Returns the security of both parties and their guarantors, except a deposit that waits for an investor.
+     *
+     * @param keptMicros what stays held of the provider's own cash
+     */
+    void releaseAll(FirmContract contract, long keptMicros) {
+        Posting posting = journal.begin(GridEntryType.RELEASE, grid.changed(contract));
+        long stayingMicros =
+                contract.financing == FirmContract.Financing.DEPOSIT_WAITS ? contract.provider.heldMicros : keptMicros;
         for (Party party : List.of(contract.buyer, contract.provider)) {
-            if (party == contract.buyer || contract.financing != FirmContract.Financing.DEPOSIT_WAITS) {
-                release(contract, party, party.heldMicros);
+            for (Held pocket : Held.allOf(contract, party)) {
+                boolean isDeposit = party == contract.provider && pocket.accountId() == party.accountId;
+                posting.release(Purpose.BOND, pocket, pocket.micros() - (isDeposit ? stayingMicros : 0));
             }
-            party.takeGuarantees()
-                    .forEach((accountId, micros) ->
-                            escrow.release(accountId, micros, PaymentCause.ofContract(contract.id, Purpose.BOND)));
-
+            party.endGuarantees();
             party.callDueS = 0;
         }
+        posting.post();
     }
 
     /** Raises a third party's guarantee to an amount. A repeat changes nothing. */
@@ -139,8 +154,8 @@ record ContractSecurities(Grid grid, Escrow escrow) {
             }
             grid.changed(contract);
             party.pendingGuaranteesMicros.put(accountId, addedMicros);
-            escrow.hold(
-                    Escrow.Kind.CONTRACT, accountId, addedMicros, PaymentCause.ofContract(contract.id, Purpose.BOND));
+            journal.requestHold(
+                    Escrow.Kind.CONTRACT, Purpose.BOND, Held.guarantee(contract, party, accountId), addedMicros);
         }
         return new ContractGuarantee(Amounts.decimal(heldMicros), Amounts.decimal(addedMicros));
     }
@@ -150,7 +165,7 @@ record ContractSecurities(Grid grid, Escrow escrow) {
         Party party = contract.buyer.involves(accountId) ? contract.buyer : contract.provider;
         long micros = party.pendingGuaranteesMicros.remove(accountId);
         if (isAccepted) {
-            party.addGuarantee(accountId, micros);
+            journal.confirmHold(Purpose.BOND, Held.guarantee(contract, party, accountId), micros);
         }
     }
 }

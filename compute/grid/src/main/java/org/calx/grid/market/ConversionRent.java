@@ -3,7 +3,9 @@ package org.calx.grid.market;
 import java.time.Instant;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
@@ -19,7 +21,7 @@ import org.calx.view.InstrumentView;
  * before the futures trade, and the rest as it becomes free. Until then the lease cannot be resold or financed. If it starts before the
  * next settlement, the deposit also pays for the hours until then.
  */
-record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settlement) {
+record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
     private static final long MAX_WAIT_S = 72 * Amounts.HOUR_S;
     private static final long RETRY_S = 600;
 
@@ -30,18 +32,17 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
 
     /** Books the exchange's answer to a hold of the buyer's rent, or of the provider's deposit. */
     void onHold(Conversion conversion, Lease lease, Escrow.Movement hold, boolean isAccepted) {
+        long micros = isAccepted ? hold.micros() : 0;
         if (hold.accountId() == conversion.seller) {
-            new ConversionSecurity(grid, escrow).onHold(conversion, hold, isAccepted);
-        } else if (isAccepted) {
-            new LeaseMoney(grid).confirmHold(lease, hold.micros());
+            leases.journal.confirmHold(Purpose.BOND, Held.deposit(conversion), micros);
         } else {
-            new LeaseMoney(grid).dropHold(lease);
+            leases.journal.leases().finishHold(lease, lease.accountId, micros);
         }
     }
 
     /** Gives up the lease, and returns both sides' money. */
     void reject(Conversion conversion, Lease lease, String reason) {
-        new ConversionSecurity(grid, escrow).release(conversion);
+        new ConversionSecurity(grid, leases.journal).release(conversion);
         leases.reject(lease, reason);
     }
 
@@ -106,7 +107,7 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
         grid.changed(conversion).collectS = Math.min(grid.nowS() + RETRY_S, conversion.dueByS);
         if (lease == null || lease.isOver()) {
             conversion.dueByS = 0;
-            new ConversionSecurity(grid, escrow).release(conversion);
+            new ConversionSecurity(grid, leases.journal).release(conversion);
         } else if (lease.pendingMicros == 0) {
             Currency currency = grid.settings.currency();
             AccountView buyer = grid.runtime.venue().accounts().get(conversion.buyer);
@@ -152,12 +153,16 @@ record ConversionRent(Grid grid, Leases leases, Escrow escrow, Settlement settle
             new LeaseStates(grid).move(lease, LeaseState.RESERVED);
         }
         grid.changed(lease).awaitsRent = false;
-        new ContractRules(grid).makeFirm(lease, conversion);
+        FirmContract contract = new ContractRules(grid).makeFirm(lease, conversion);
+        leases.journal.fund(
+                Purpose.BOND,
+                Held.deposit(conversion),
+                Held.security(contract, contract.provider),
+                conversion.depositMicros);
     }
 
     private void hold(Lease lease, long micros) {
-        new LeaseMoney(grid).requestHold(lease, micros);
-        escrow.hold(Escrow.Kind.CONVERSION, lease.accountId, micros, lease.id);
+        leases.journal.leases().requestHold(Escrow.Kind.CONVERSION, lease, micros);
     }
 
     private long feeMicros(long valueMicros) {

@@ -2,7 +2,8 @@ package org.calx.grid.market;
 
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.internal.contracts.Deposits;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.BasisQuote;
@@ -11,7 +12,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
 /** The deposit of a conversion's provider, from before the futures trade until its contract takes it over. */
-record ConversionSecurity(Grid grid, Escrow escrow) {
+record ConversionSecurity(Grid grid, GridJournal journal) {
     private static final int WHOLE_PERCENT = 100;
 
     /** Keeps the sum over an account's quotes within what an allowance can be. */
@@ -22,30 +23,14 @@ record ConversionSecurity(Grid grid, Escrow escrow) {
         if (grid.hasFirmLeases) {
             grid.changed(conversion).depositPercent = new Deposits(grid).percent(conversion.seller);
             long micros = lease.valueMicros(lease.startS, lease.endS) / WHOLE_PERCENT * conversion.depositPercent;
-            escrow.hold(Escrow.Kind.CONVERSION, conversion.seller, micros, cause(conversion));
+            journal.requestHold(Escrow.Kind.CONVERSION, Purpose.BOND, Held.deposit(conversion), micros);
         }
         return grid.hasFirmLeases;
     }
 
     /** Returns the deposit of a conversion that yields no lease. */
     void release(Conversion conversion) {
-        escrow.release(conversion.seller, takeDeposit(grid.changed(conversion)), cause(conversion));
-    }
-
-    /** Books the exchange's answer to the hold of the deposit. */
-    void onHold(Conversion conversion, Escrow.Movement hold, boolean isAccepted) {
-        grid.changed(conversion).depositMicros = isAccepted ? hold.micros() : 0;
-    }
-
-    /** Takes the whole deposit out of a conversion, and returns its micros. */
-    static long takeDeposit(Conversion conversion) {
-        long micros = conversion.depositMicros;
-        conversion.depositMicros = 0;
-        return micros;
-    }
-
-    private static PaymentCause cause(Conversion conversion) {
-        return PaymentCause.ofContract(conversion.leaseId, Purpose.BOND);
+        journal.release(Purpose.BOND, Held.deposit(conversion), conversion.depositMicros);
     }
 
     /** What an account should let the service hold for its quotes to sell: their deposits, and calls up to their rent. */

@@ -13,7 +13,7 @@ import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Trading.OrderSide;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.BasisQuote;
@@ -40,7 +40,7 @@ public final class Conversions {
     private final Grid grid;
     private final Matcher matcher;
     private final Leases leases;
-    private final Escrow escrow;
+    private final GridJournal journal;
     private final ConversionRent rent;
     private boolean hasAnswers = true;
 
@@ -51,8 +51,8 @@ public final class Conversions {
         this.grid = grid;
         this.matcher = matcher;
         this.leases = leases;
-        this.escrow = escrow;
-        rent = new ConversionRent(grid, leases, escrow, leases.settlement);
+        journal = escrow.journal();
+        rent = new ConversionRent(grid, leases, leases.settlement);
         escrow.onAnswer(Escrow.Kind.CONVERSION, this::onHold);
         grid.onLoad(() -> hasAnswers = true);
     }
@@ -115,7 +115,7 @@ public final class Conversions {
 
     /** What an account should let the service hold for its quotes to sell. */
     public long allowanceMicros(int accountId) {
-        return new ConversionSecurity(grid, escrow).allowanceMicros(accountId);
+        return new ConversionSecurity(grid, journal).allowanceMicros(accountId);
     }
 
     /** The futures in which an account has a position, and whose month is still to come. */
@@ -246,13 +246,12 @@ public final class Conversions {
             lease.allInMicros = conversion.buyerHedgeMicros == null
                     ? null
                     : ConversionViews.allInMicros(conversion, conversion.buyerHedgeMicros);
-            new LeaseMoney(grid).requestHold(lease, terms.match.totalMicros());
             leases.open(lease);
             conversion.leaseId = lease.id;
             conversion.requestId = request.requestId();
             lease.sourceId = grid.conversions.add(conversion).id;
             grid.changed(quote).lots -= conversion.lots;
-            escrow.hold(Escrow.Kind.CONVERSION, lease.accountId, lease.pendingMicros, lease.id);
+            journal.leases().requestHold(Escrow.Kind.CONVERSION, lease, terms.match.totalMicros());
             return conversion;
         });
     }
@@ -304,7 +303,7 @@ public final class Conversions {
             reject(conversion, "the position has changed, or the month has begun");
             return;
         }
-        if (isOfBuyer && new ConversionSecurity(grid, escrow).hold(conversion, lease)) {
+        if (isOfBuyer && new ConversionSecurity(grid, journal).hold(conversion, lease)) {
             return;
         }
         int instrumentId = future.get().spec.instrumentId();

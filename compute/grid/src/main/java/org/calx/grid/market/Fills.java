@@ -11,7 +11,8 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause;
 import org.calx.grid.market.internal.OrderBook;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Cluster;
@@ -247,7 +248,7 @@ final class Fills implements OrderBook.Machines {
             lease.userId = bid.userId;
             lease.ownerId = bid.ownerId;
             lease.isTraded = true;
-            new LeaseMoney(grid).fundFromBid(bid, lease, match.totalMicros());
+            leases.journal.fund(PaymentCause.Purpose.RENT, Held.order(bid), Held.rent(lease), match.totalMicros());
             if (offer.isResale) {
                 resell(offer, lease);
             }

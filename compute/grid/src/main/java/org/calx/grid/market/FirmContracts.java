@@ -41,7 +41,7 @@ public final class FirmContracts {
     public FirmContracts(Grid grid, Leases leases, Escrow escrow, Bills bills) {
         this.grid = grid;
         this.leases = leases;
-        securities = new ContractSecurities(grid, escrow);
+        securities = new ContractSecurities(grid, escrow.journal());
         damages = new ContractDamages(grid, escrow, bills);
         notices = new ContractNotices(grid);
         deadlines = new ContractDeadlines(grid);
@@ -79,7 +79,7 @@ public final class FirmContracts {
             return;
         }
         long rentMicros = party.pendingRentMicros;
-        party.finishHold(isAccepted ? hold.micros() : 0);
+        securities.onHold(contract, party, isAccepted);
         if (contract.state == FirmContractState.PENDING) {
             onSigningHold(contract, side, hold.micros(), reason);
         } else if (rentMicros > 0 && isAccepted) {
@@ -226,10 +226,10 @@ public final class FirmContracts {
                 && contract.defaulter == ContractSide.PROVIDER
                 && contract.provider.heldMicros > 0) {
             contract.financing = Financing.DEPOSIT_WAITS;
-            securities.releaseAll(contract);
+            securities.releaseAll(contract, 0);
             return;
         }
-        securities.releaseAll(contract);
+        securities.releaseAll(contract, 0);
         contract.close();
     }
 

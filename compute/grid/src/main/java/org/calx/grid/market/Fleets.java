@@ -8,8 +8,9 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Selling.ClusterView;
 import org.calx.grid.api.Selling.Fleet;
 import org.calx.grid.api.Selling.NodeView;
-import org.calx.grid.internal.money.LeaseMoney;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.protocol.Health.NodeHealth;
@@ -26,13 +27,13 @@ import org.calx.model.RejectReason;
 public final class Fleets {
     private final Grid grid;
     private final Bills bills;
-    private final Escrow escrow;
+    private final GridJournal journal;
 
     /** Shows the providers of this grid. */
     public Fleets(Grid grid, Bills bills, Escrow escrow) {
         this.grid = grid;
         this.bills = bills;
-        this.escrow = escrow;
+        journal = escrow.journal();
     }
 
     /** An account's clusters, earnings and bond. */
@@ -107,17 +108,17 @@ public final class Fleets {
                             : Amounts.decimal(account.bondCommittedMicros) + " of the bond backs open leases");
         }
         if (micros > account.bondMicros) {
-            new LeaseMoney(grid).requestBond(account, micros - account.bondMicros);
-            escrow.hold(Escrow.Kind.BOND, accountId, account.bondPendingMicros, 0);
+            grid.changed(account).bondPendingMicros = micros - account.bondMicros;
+            journal.requestHold(Escrow.Kind.BOND, Purpose.BOND, Held.bond(account), account.bondPendingMicros);
         } else {
-            escrow.release(accountId, account.bondMicros - micros, PaymentCause.BOND);
-            new LeaseMoney(grid).releaseBond(account, account.bondMicros - micros);
+            journal.release(Purpose.BOND, Held.bond(account), account.bondMicros - micros);
         }
     }
 
     /** Takes the exchange's answer to a rise of a bond. */
     public void onHold(Escrow.Movement hold, RejectReason reason) {
-        new LeaseMoney(grid)
-                .finishBond(grid.account(hold.accountId()), reason == RejectReason.NONE ? hold.micros() : 0);
+        Account account = grid.changed(grid.account(hold.accountId()));
+        account.bondPendingMicros = 0;
+        journal.confirmHold(Purpose.BOND, Held.bond(account), reason == RejectReason.NONE ? hold.micros() : 0);
     }
 }

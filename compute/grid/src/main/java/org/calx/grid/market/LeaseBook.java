@@ -15,8 +15,9 @@ import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
-import org.calx.grid.internal.money.LeaseMoney;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.market.internal.OrderBook;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
@@ -44,7 +45,7 @@ public final class LeaseBook {
     private final Leases leases;
     private final LeaseParts parts;
     private final NewOrders newOrders;
-    private final Escrow escrow;
+    private final GridJournal journal;
     private final BookTrades trades;
     private final NavigableSet<Order> expiring =
             new TreeSet<>(Comparator.<Order>comparingLong(Order::dueS).thenComparingLong(order -> order.id));
@@ -62,7 +63,7 @@ public final class LeaseBook {
         this.grid = grid;
         this.matcher = matcher;
         this.leases = leases;
-        this.escrow = escrow;
+        journal = escrow.journal();
         this.trades = trades;
         newOrders = new NewOrders(grid, matcher);
         parts = new LeaseParts(grid, leases, settlement);
@@ -122,23 +123,24 @@ public final class LeaseBook {
                     .orElse(null);
             bid.oneInterconnect = request.oneInterconnect();
             bid.allOrNothing |= bid.oneInterconnect;
-            new LeaseMoney(grid).secure(bid, bid.window.valueMicros(bid.priceMicros, bid.nodes));
+            Held.setRequested(bid, bid.window.valueMicros(bid.priceMicros, bid.nodes));
             leases.checkLimits(buyer, bid.heldMicros);
             attach(grid.orders.add(bid));
-            escrow.hold(Escrow.Kind.ORDER, buyer, bid.heldMicros, bid.id);
+            journal.requestHold(Escrow.Kind.ORDER, Purpose.RENT, Held.order(bid), bid.heldMicros);
             return bid;
         });
     }
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
         Order bid = grid.changed(grid.orders.find(hold.reference()).orElseThrow());
+        Held.setRequested(bid, 0);
+        journal.confirmHold(Purpose.RENT, Held.order(bid), reason == RejectReason.NONE ? hold.micros() : 0);
         if (reason == RejectReason.NONE && grid.ownership.hasMakerLeft(bid)) {
             end(bid, OrderState.CANCELLED, Ownership.MAKER_LEFT);
         } else if (reason == RejectReason.NONE) {
             attach(bid);
             enter(bid);
         } else {
-            new LeaseMoney(grid).reduceHold(bid, 0);
             end(
                     bid,
                     OrderState.REJECTED,
@@ -182,7 +184,7 @@ public final class LeaseBook {
         offer.oneInterconnect = cluster.hasInterconnect();
         attach(grid.orders.add(offer));
         if (offer.heldMicros > 0) {
-            escrow.hold(Escrow.Kind.ORDER, offer.accountId, offer.heldMicros, offer.id);
+            journal.requestHold(Escrow.Kind.ORDER, Purpose.RENT, Held.order(offer), offer.heldMicros);
         } else {
             enter(offer);
         }
@@ -241,9 +243,8 @@ public final class LeaseBook {
     private void filled(Order bid, Order offer, List<Lease> bought) {
         bought.forEach(trades::add);
         if (bid != null) {
-            long surplusMicros =
-                    new LeaseMoney(grid).reduceHold(bid, bid.window.valueMicros(bid.priceMicros, bid.openNodes()));
-            escrow.release(bid.accountId, surplusMicros, PaymentCause.ofBid(bid.id));
+            long surplusMicros = bid.heldMicros - bid.window.valueMicros(bid.priceMicros, bid.openNodes());
+            journal.release(Purpose.RENT, Held.order(bid), Math.max(0, surplusMicros));
         }
         for (Order order : bid == null ? List.of(offer) : offer.id == 0 ? List.of(bid) : List.of(bid, offer)) {
             changedWindows.add(order.window);
@@ -283,7 +284,7 @@ public final class LeaseBook {
         idleOffers.remove(order);
         changedWindows.add(order.window);
         grid.account(order.accountId).orders.remove(order);
-        escrow.release(order.accountId, new LeaseMoney(grid).reduceHold(order, 0), PaymentCause.ofBid(order.id));
+        journal.release(Purpose.RENT, Held.order(order), order.heldMicros);
         Lease source = grid.leases.get(order.leaseId);
         if (source != null && order.isResale) {
             source.offers.remove(order);

@@ -8,7 +8,7 @@ import java.util.Set;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -88,9 +88,9 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
                 .filter(placement -> placement.costMicros == null)
                 .forEach(placement -> placement.costMicros = paidMicros);
         if (sold.origin == Lease.Origin.RESALE) {
-            new LeaseMoney(grid).passCoversOn(sold, bought, paidMicros);
+            leases.journal.leases().passCoversOn(sold, bought, paidMicros);
         }
-        new LeaseMoney(grid).coverResaleLoss(sold, bought, paidMicros);
+        leases.journal.leases().coverResaleLoss(Held.rent(sold), bought, paidMicros);
 
         settlement.countResaleLoss(sold, bought.coverMicros);
         if (toS < sold.endS) {
@@ -143,9 +143,9 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         part.idleLimitS = whole.idleLimitS;
         part.isTraded = whole.isTraded;
         part.allInMicros = whole.allInMicros;
-        new LeaseMoney(grid).fundPart(whole, part);
+        leases.journal.leases().fundPart(whole, part);
         if (whole.origin == Lease.Origin.RESALE) {
-            new LeaseMoney(grid).splitCovers(whole, part);
+            leases.journal.leases().splitCovers(whole, part);
         }
         leases.open(part);
         grid.note(part, "a part of lease " + whole.id);

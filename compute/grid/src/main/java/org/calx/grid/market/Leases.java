@@ -17,6 +17,7 @@ import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.LeaseUse;
@@ -44,7 +45,7 @@ public final class Leases implements Hours {
     private final Grid grid;
     final Matcher matcher;
 
-    private final Escrow escrow;
+    final GridJournal journal;
     final Settlement settlement;
     private final Bills bills;
     private final LeaseMoney money;
@@ -55,10 +56,10 @@ public final class Leases implements Hours {
         this.grid = grid;
         this.matcher = matcher;
 
-        this.escrow = escrow;
+        journal = escrow.journal();
         this.settlement = settlement;
         this.bills = bills;
-        money = new LeaseMoney(grid);
+        money = journal.leases();
         fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills));
     }
 
@@ -190,9 +191,8 @@ public final class Leases implements Hours {
     }
 
     void hold(Lease lease, long micros) {
-        money.requestHold(lease, micros);
         money.commitBond(lease, Matcher.coverMicros(micros));
-        escrow.hold(Escrow.Kind.LEASE, lease.accountId, micros, lease.id);
+        money.requestHold(Escrow.Kind.LEASE, lease, micros);
     }
 
     /** Takes the exchange's answer to a hold. @return the lease if that was its first, and it is now paid for */
@@ -200,12 +200,10 @@ public final class Leases implements Hours {
         Lease lease = grid.changed(grid.leases.find(hold.reference()).orElseThrow());
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
-            money.confirmHold(lease, hold.micros());
             new LostLeases(grid).noteRent(lease, hold.micros());
             lease.use.unpaidS = 0;
         } else {
             lease.use.failedPurchaseS = lease.use.unpaidS == 0 ? lease.use.failedPurchaseS : grid.nowS();
-            money.dropHold(lease);
         }
         if (lease.state == LeaseState.PENDING) {
             if (!accepted) {

@@ -3,7 +3,8 @@ package org.calx.grid.market;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
@@ -79,7 +80,8 @@ record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
             part.expiresS = offer.expiresS == offer.window.startS() ? window.startS() : offer.expiresS;
             ContractLot.find(grid, leases, leaseId).ifPresent(lot -> {
                 part.isUnpaid = true;
-                new LeaseMoney(grid).fundPart(offer, part, lot.lossMicros(part, nodes));
+                long micros = Math.min(offer.heldMicros, lot.lossMicros(part, nodes));
+                leases.journal.fund(Purpose.COVER, Held.order(offer), Held.order(part), micros);
             });
         }
         book.accept(grid.orders.add(part));

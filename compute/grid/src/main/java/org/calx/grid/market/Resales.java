@@ -13,7 +13,7 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.money.LeaseMoney;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.state.IdleFloor;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
@@ -176,7 +176,7 @@ public final class Resales {
         new LeaseStates(grid).move(bought, LeaseState.RESERVED);
         bought.placements.addAll(copies(sold, fromS, bought.endS));
         bought.placements.forEach(placement -> placement.costMicros = costMicros);
-        new LeaseMoney(grid).coverResaleLoss(sold, bought, costMicros);
+        leases.journal.leases().coverResaleLoss(Held.rent(sold), bought, costMicros);
         settlement.countResaleLoss(sold, bought.coverMicros);
         if (bought.endS < sold.endS) {
             keepRest(sold, bought.endS);
@@ -208,7 +208,7 @@ public final class Resales {
         rest.isShared = sold.isShared;
         rest.idleLimitS = sold.idleLimitS;
         rest.isTraded = sold.isTraded;
-        new LeaseMoney(grid).fundPart(sold, rest);
+        leases.journal.leases().fundPart(sold, rest);
         rest.resale = new Lease.Resale(fromS, sold.resale.priceMicros(), 0);
         leases.open(rest);
         grid.note(rest, "the rest of lease " + sold.id);

@@ -6,7 +6,6 @@ import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,13 +18,9 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.api.CostApi.MonthlyCosts;
 import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.internal.money.BilledWorkload;
-import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.money.RentTax;
-import org.calx.grid.internal.money.Sale;
-import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.usage.UsageApi.CommitUsage;
 import org.calx.grid.internal.usage.UsageApi.CommittedUsage;
-import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Digests;
@@ -47,25 +42,7 @@ public final class Bills {
         CREDIT,
         FEE,
         /** What a contract's buyer pays or gets after a default. */
-        DAMAGES;
-
-        /** Its line on an invoice. */
-        String item(String model) {
-            return model
-                    + switch (this) {
-                        case USAGE -> " rental";
-                        case FEE -> " rental: release fee";
-                        default -> " rental: " + name().toLowerCase(Locale.ROOT);
-                    };
-        }
-
-        /** Empty if it is not for time. */
-        String unit(String model) {
-            if (this != USAGE && this != CORRECTION) {
-                return "";
-            }
-            return Enrolment.CPU.equals(model) ? "core-hour" : Lease.DISK_MODEL.equals(model) ? "GB-hour" : "GPU-hour";
-        }
+        DAMAGES
     }
 
     /** One line of a bill. @param micros negative for what the buyer gets back */
@@ -91,111 +68,6 @@ public final class Bills {
         new EarlierCharges(grid).copy();
     }
 
-    /** Begins a charge, whose payments are then added to it. Only usage belongs to the month of its supply. */
-    Sale sale(Lease lease, Kind kind, long suppliedS, long unitS) {
-        return new Sale(
-                grid,
-                new Sale.Subject(
-                        PaperSeries.RENT,
-                        lease.contract(),
-                        kind.item(lease.model),
-                        kind.unit(lease.model),
-                        suppliedS,
-                        kind == Kind.USAGE ? suppliedS : grid.nowS()),
-                unitS);
-    }
-
-    Sale sale(FirmContract contract, Kind kind, long suppliedS) {
-        return new Sale(
-                grid,
-                new Sale.Subject(PaperSeries.RENT, contract.id, kind.item(contract.model), "", suppliedS, grid.nowS()),
-                0);
-    }
-
-    /** Adds compensation to the buyer's bill, unless it is empty. */
-    void charge(Lease lease, Kind kind, long fromS, long toS, long unitS, long micros) {
-        Sale sale = sale(lease, kind, grid.nowS(), unitS);
-        sale.addWithoutSupply(lease.accountId, micros);
-        charge(lease, kind, fromS, toS, unitS, micros, sale);
-    }
-
-    /** Adds a sale to the buyer's bill, unless it is empty. */
-    void charge(Lease lease, Kind kind, long fromS, long toS, long unitS, long micros, Sale sale) {
-        if (unitS == 0 && micros == 0) {
-            return;
-        }
-        new LeaseMoney(grid).bill(lease, unitS, micros);
-        new UserBudgets(grid).charge(lease, micros);
-        grid.sql()
-                .update(
-                        "INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-                        grid.sql().nextId("charge"),
-                        lease.id,
-                        lease.accountId,
-                        lease.seller,
-                        lease.clusterAt(fromS),
-                        lease.model,
-                        lease.tier.name(),
-                        kind.name(),
-                        fromS,
-                        toS,
-                        unitS,
-                        micros,
-                        grid.nowS(),
-                        kind == Kind.USAGE ? fromS : grid.nowS());
-        noteTax(sale);
-    }
-
-    private void noteTax(Sale sale) {
-        if (sale.taxMicros() != 0) {
-            grid.sql()
-                    .update("INSERT INTO charge_tax SELECT MAX(id), ?, ? FROM charge", sale.taxMicros(), sale.maxBps());
-        }
-    }
-
-    /** Takes a lease's payment that was not made off the payer's bill and the payee's earnings. */
-    void cancel(long leaseId, int payer, int payee, long micros) {
-        if (payer != payee) {
-            Lease lease = grid.leases.find(leaseId).orElseThrow();
-            earn(payee, -micros);
-            if (payer == lease.accountId) {
-                charge(lease, Kind.CREDIT, grid.nowS(), grid.nowS(), 0, -micros);
-            } else {
-                earn(payer, micros);
-            }
-        }
-    }
-
-    /** Adds what a contract's buyer pays as damages; negative for what it gets. */
-    void chargeDamages(FirmContract contract, long micros) {
-        Sale sale = sale(contract, Kind.DAMAGES, grid.nowS());
-        sale.addWithoutSupply(contract.accountId, micros);
-        charge(contract, Kind.DAMAGES, grid.nowS(), grid.nowS(), micros, sale);
-    }
-
-    /** Adds a line that belongs to a whole contract, and to none of its leases. */
-    void charge(FirmContract contract, Kind kind, long fromS, long toS, long micros, Sale sale) {
-        if (micros != 0) {
-            grid.sql()
-                    .update(
-                            "INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?)",
-                            grid.sql().nextId("charge"),
-                            contract.id,
-                            contract.accountId,
-                            contract.provider.accountId,
-                            contract.clusterId,
-                            contract.model,
-                            Tier.STANDARD.name(),
-                            kind.name(),
-                            fromS,
-                            toS,
-                            micros,
-                            grid.nowS(),
-                            grid.nowS());
-            noteTax(sale);
-        }
-    }
-
     /** A loss on a resale is on no bill, and without this a budget could be spent again and again. */
     void lose(Lease sold, long micros) {
         if (micros > 0) {
@@ -207,11 +79,6 @@ public final class Bills {
                             thisMonth().toString(),
                             micros);
         }
-    }
-
-    /** Adds to a provider's earnings of this month. */
-    void earn(int accountId, long micros) {
-        new Earnings(grid).add(accountId, Earnings.RENT, micros);
     }
 
     /** A provider's earnings, of this month or of all time. */

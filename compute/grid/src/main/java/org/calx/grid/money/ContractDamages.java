@@ -5,8 +5,13 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.ContractParts;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.BillItem;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Posting;
+import org.calx.grid.internal.money.Posting.Part;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Grid;
@@ -184,7 +189,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     private LeaseDamages leaseDamages() {
-        return new LeaseDamages(grid, escrow, bills);
+        return new LeaseDamages(grid, escrow.journal());
     }
 
     private long riseMicros(FirmContract contract, Lease lease) {
@@ -195,14 +200,22 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     private void credit(FirmContract contract, Lease lease, Lease.Claim claim, long unitS) {
         long priceMicros = contract.monthOf(lease).priceMicros;
-        new Holders(lease, priceMicros).share(priceMicros + claim.riseMicros(), unitS, (holder, micros) -> {
-            pay(contract, ContractSide.PROVIDER, holder, micros);
-            if (holder == lease.accountId && holder != contract.provider.accountId) {
-                bills.charge(lease, Bills.Kind.CREDIT, claim.fromS(), claim.toS(), 0, -micros);
-            } else if (holder != contract.provider.accountId && micros > 0) {
-                bills.earn(holder, micros);
-            }
-        });
+        Posting posting = escrow.journal()
+                .begin(GridEntryType.DAMAGES, contract)
+                .during(claim.fromS(), claim.toS(), unitS)
+                .billedAs(BillItem.credit(lease));
+        new Holders(lease, priceMicros)
+                .share(
+                        priceMicros + claim.riseMicros(),
+                        unitS,
+                        (holder, micros) -> pay(
+                                posting,
+                                contract,
+                                Flow.compensation(contract.provider.accountId, holder, lease),
+                                Part.OWN,
+                                holder,
+                                micros));
+        posting.post();
     }
 
     /**
@@ -218,80 +231,78 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
                 : 0;
         boolean buyerPays = defaulter == ContractSide.BUYER == lossMicros > 0;
         ContractSide side = buyerPays ? ContractSide.BUYER : ContractSide.PROVIDER;
-        int payeeId = buyerPays ? contract.provider.accountId : contract.accountId;
+        Flow flow = flow(contract, Purpose.CREDIT, buyerPays);
+        int payeeId = flow.payeeId();
+        Posting posting =
+                escrow.journal().begin(GridEntryType.CLOSE_OUT, contract).billedAs(BillItem.damages(contract));
         long micros = Math.max(lossMicros, gainMicros);
         if (buyerPays && contract.isTwoWay) {
             // The investor keeps its recourse for what a defaulted buyer has not secured.
             long sureMicros = side == defaulter ? Math.min(micros, contract.buyer.securityMicros()) : micros;
             micros -= sureMicros
-                    - new SoldRents(grid, bills).divertProceeds(payeeId, contract.id, sureMicros, (investor, part) -> {
-                        pay(contract, side, investor, part);
-                        if (investor == contract.accountId) {
-                            // A buyer who has bought its own rent pays nobody.
-                            bills.earn(payeeId, part);
-                            bills.earn(investor, -part);
-                        } else {
-                            bills.chargeDamages(contract, part);
-                        }
-                    });
+                    - new SoldRents(grid, bills)
+                            .divertProceeds(
+                                    payeeId,
+                                    contract.id,
+                                    sureMicros,
+                                    (investor, part) -> pay(posting, contract, flow, Part.SOLD_RENT, investor, part));
         }
-        long dueMicros = escrow.setOff(contract.party(side).accountId, payeeId, micros);
-        pay(contract, side, payeeId, dueMicros);
-        bills.chargeDamages(contract, buyerPays ? dueMicros : -dueMicros);
+        long dueMicros = escrow.setOff(flow.payerId(), payeeId, micros);
+        posting.owe(
+                new Flow(Purpose.CREDIT, flow.payerId(), payeeId, Flow.Booking.NONE),
+                Part.SET_OFF,
+                payeeId,
+                micros - dueMicros);
+        pay(posting, contract, flow, Part.OWN, payeeId, dueMicros);
+        posting.post();
         grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
         return gainMicros;
     }
 
-    /** Pays from a party's held cash, its guarantors' in the order of their accounts, and its titles. The rest is claimed from its cash. */
-    public void pay(FirmContract contract, ContractSide side, int payeeId, long micros) {
-        pay(contract, side, payeeId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));
+    /** The flow from one party of a contract to the other. */
+    static Flow flow(FirmContract contract, Purpose purpose, boolean buyerPays) {
+        Flow charge = Flow.charge(purpose, contract.accountId, contract.provider.accountId);
+        return buyerPays ? charge : charge.reversed();
     }
 
     /** Pays an investor from the provider's deposit, for sold rent that will not come. */
     public void payInvestor(FirmContract contract, int investorId, long maxMicros) {
-        FirmContract.Party provider = grid.changed(contract).provider;
-        long micros = Math.clamp(maxMicros, 0, provider.heldMicros);
-        provider.takeHeld(micros);
-        escrow.pay(provider.accountId, investorId, micros, PaymentCause.ofContract(contract.id, Purpose.CREDIT));
-        new Earnings(grid)
-                .move(provider.accountId, investorId, "Deposit for the sold rent of contract: " + contract.id, micros);
+        Held deposit = Held.security(grid.changed(contract), contract.provider);
+        Flow flow = new Flow(Purpose.CREDIT, deposit.accountId(), investorId, Flow.Booking.EARNINGS);
+        escrow.journal()
+                .begin(GridEntryType.DEPOSIT_PAYOUT, contract)
+                .pay(flow, deposit, Math.clamp(maxMicros, 0, deposit.micros()))
+                .post();
     }
 
     /** Pays a correction of damages from held security, and claims the rest from free cash. It is positive if the buyer pays. */
     public void correct(FirmContract contract, long micros) {
-        if (micros != 0) {
-            FirmContract.Party payer =
-                    grid.changed(contract).party(micros > 0 ? ContractSide.BUYER : ContractSide.PROVIDER);
-            int payeeId = micros > 0 ? contract.provider.accountId : contract.accountId;
-            PaymentCause cause = PaymentCause.ofContract(contract.id, Purpose.CREDIT);
-            long heldMicros = Math.min(Math.abs(micros), payer.heldMicros);
-            payer.takeHeld(heldMicros);
-            escrow.pay(payer.accountId, payeeId, heldMicros, cause);
-            if (heldMicros < Math.abs(micros)) {
-                grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
-                escrow.claim(payer.accountId, payeeId, Math.abs(micros) - heldMicros, cause);
-            }
-            bills.earn(contract.provider.accountId, micros);
-            bills.chargeDamages(contract, micros);
+        Held security = Held.security(grid.changed(contract), micros > 0 ? contract.buyer : contract.provider);
+        Flow flow = flow(contract, Purpose.CREDIT, micros > 0);
+        long heldMicros = Math.min(Math.abs(micros), security.micros());
+        if (heldMicros < Math.abs(micros)) {
+            grid.changed(grid.account(flow.payerId())).hasContractClaims = true;
         }
+        escrow.journal()
+                .begin(GridEntryType.CLOSE_OUT_CORRECTION, contract)
+                .billedAs(BillItem.damages(contract))
+                .pay(flow, security, heldMicros)
+                .owe(flow, Math.abs(micros) - heldMicros)
+                .post();
     }
 
-    void pay(FirmContract contract, ContractSide side, int payeeId, long micros, PaymentCause cause) {
-        FirmContract.Party payer = grid.changed(contract).party(side);
+    /** Pays a part of a flow from its payer's held cash, its guarantors' in the order of their accounts, and its titles. It owes the rest. */
+    void pay(Posting posting, FirmContract contract, Flow flow, Part part, int payeeId, long micros) {
+        FirmContract.Party payer = grid.changed(contract).party(contract.sideOf(flow.payerId()));
         if (micros <= 0 || payeeId == payer.accountId) {
             return;
         }
-        boolean isDamages = cause.purpose() == Purpose.CREDIT;
+        boolean isDamages = flow.purpose() == Purpose.CREDIT;
         contract.damagesMicros += isDamages ? micros : 0;
-        bills.earn(contract.provider.accountId, side == ContractSide.BUYER ? micros : -micros);
-        long ownMicros = Math.min(micros, payer.heldMicros);
-        payer.takeHeld(ownMicros);
-        escrow.pay(payer.accountId, payeeId, ownMicros, cause);
-        long leftMicros = micros - ownMicros;
-        for (int guarantorId : payer.guaranteesMicros.keySet()) {
-            long usedMicros = payer.drawGuarantee(guarantorId, leftMicros);
-            escrow.pay(guarantorId, payeeId, usedMicros, cause);
-            new Earnings(grid).move(guarantorId, payer.accountId, "Guarantee for contract: " + contract.id, usedMicros);
+        long leftMicros = micros;
+        for (Held pocket : Held.allOf(contract, payer)) {
+            long usedMicros = Math.min(leftMicros, pocket.micros());
+            posting.pay(flow, part, pocket, payeeId, usedMicros);
             leftMicros -= usedMicros;
         }
         // Only the other party has accepted the titles, and their auction pays only that party.
@@ -299,20 +310,14 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             for (FirmContract.Titles titles : payer.titles.values()) {
                 long usedMicros = Math.min(leftMicros, titles.agreedMicros - titles.claimedMicros);
                 titles.claimedMicros += usedMicros;
-                // The finance service collects this part, and has it on its own statements.
-                new Earnings(grid)
-                        .move(
-                                payeeId,
-                                payer.accountId,
-                                "Claimed from the titles of contract: " + contract.id,
-                                usedMicros);
+                posting.owe(flow, Part.TITLES, payeeId, usedMicros);
                 leftMicros -= usedMicros;
             }
         }
         if (leftMicros > 0) {
             contract.claimedMicros += isDamages ? leftMicros : 0;
             grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
-            escrow.claim(payer.accountId, payeeId, leftMicros, cause);
+            posting.owe(flow, part, payeeId, leftMicros);
         }
     }
 }

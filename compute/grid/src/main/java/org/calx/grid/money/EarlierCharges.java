@@ -3,6 +3,8 @@ package org.calx.grid.money;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
+import org.calx.grid.internal.money.BillItem;
+import org.calx.grid.internal.money.Statements;
 import org.calx.grid.internal.money.UsageMonths;
 import org.calx.grid.state.Grid;
 import org.calx.service.internal.tax.PaperSeries;
@@ -44,14 +46,14 @@ record EarlierCharges(Grid grid) {
                         "SELECT account, model, kind, SUM(unit_s), SUM(micros)" + period
                                 + " GROUP BY 1, 2, 3 ORDER BY 1, 2, 3",
                         row -> {
-                            Bills.Kind kind = Bills.Kind.valueOf(row.getString(3));
-                            String item = kind == Bills.Kind.FEE
+                            BillItem.Kind kind = BillItem.Kind.valueOf(row.getString(3));
+                            String item = kind == BillItem.Kind.FEE
                                     ? row.getString(2) + " rental: fee"
-                                    : kind.item(row.getString(2));
+                                    : Statements.itemText(kind, row.getString(2));
                             return new TaxEntry(
                                     heading(row.getInt(1), PaperSeries.RENT, terms),
                                     item,
-                                    kind.unit(row.getString(2)),
+                                    Statements.unit(kind, row.getString(2)),
                                     row.getLong(4),
                                     row.getLong(5));
                         },
@@ -81,15 +83,16 @@ record EarlierCharges(Grid grid) {
         long restMicros = earned.micros + earned.commissionMicros;
         long restCommissionMicros = earned.commissionMicros;
         for (UsageMonths.Part part : new UsageMonths(grid.sql(), earned.accountId, earned.month).parts()) {
-            entries.add(new TaxEntry(payout, Earnings.RENT_OF_MONTH + part.month(), part.micros()));
-            entries.add(new TaxEntry(payout, Earnings.COMMISSION_OF_MONTH + part.month(), -part.commissionMicros()));
-            entries.add(new TaxEntry(commission, Earnings.COMMISSION_OF_MONTH + part.month(), part.commissionMicros()));
+            entries.add(new TaxEntry(payout, Statements.RENT_OF_MONTH + part.month(), part.micros()));
+            entries.add(new TaxEntry(payout, Statements.COMMISSION_OF_MONTH + part.month(), -part.commissionMicros()));
+            entries.add(
+                    new TaxEntry(commission, Statements.COMMISSION_OF_MONTH + part.month(), part.commissionMicros()));
             restMicros -= part.micros();
             restCommissionMicros -= part.commissionMicros();
         }
-        entries.add(new TaxEntry(payout, Earnings.RENT, restMicros));
-        entries.add(new TaxEntry(payout, Earnings.COMMISSION, -restCommissionMicros));
-        entries.add(new TaxEntry(commission, Earnings.INVOICED_COMMISSION, restCommissionMicros));
+        entries.add(new TaxEntry(payout, Statements.RENT, restMicros));
+        entries.add(new TaxEntry(payout, Statements.COMMISSION, -restCommissionMicros));
+        entries.add(new TaxEntry(commission, Statements.INVOICED_COMMISSION, restCommissionMicros));
         entries.forEach(entry -> new TaxLedger(grid.sql()).add(entry, earned.month.atDay(1)));
     }
 

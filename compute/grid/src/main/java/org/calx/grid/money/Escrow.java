@@ -4,27 +4,30 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.GridDeals;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.CloseOut;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 import org.calx.model.RejectReason;
-import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.facts.PaymentLinks;
+import org.calx.service.internal.journal.DealId;
 import org.calx.service.money.Payment;
-import org.calx.service.money.Payment.Subject;
 import org.calx.service.money.Payments;
 import org.calx.service.store.Transaction;
-import org.calx.support.Money;
 
-/** The grid's {@link Payments}, and who learns the outcome of each kind of hold. */
+/** Takes the exchange's answers to the grid's payments, and passes on the outcome of each kind of hold. */
 public final class Escrow {
     private static final long RETRY_S = 60;
 
     private final Grid grid;
+    private final GridJournal journal;
     private final Payments payments;
-    private final CardRoutes routes;
     private final Map<Kind, BiConsumer<Movement, RejectReason>> listeners = new EnumMap<>(Kind.class);
     private boolean hasAnswers;
     private long retryAtS;
@@ -51,8 +54,13 @@ public final class Escrow {
     /** Moves the money of this grid. */
     public Escrow(Grid grid) {
         this.grid = grid;
-        payments = new Payments(grid.runtime, grid.settings.currency(), grid::realS, Payments.Reference.SUBJECT);
-        routes = new CardRoutes(grid, payments);
+        journal = new GridJournal(grid, new UserBudgets(grid)::charge);
+        payments = journal.payments();
+    }
+
+    /** Returns what moves all money. Internal: not a supported API. */
+    public GridJournal journal() {
+        return journal;
     }
 
     /** Sets who learns the outcome of a kind of hold, inside a transaction. */
@@ -62,67 +70,44 @@ public final class Escrow {
 
     /** Asks the exchange to hold an account's cash, or a lease's rent from card credit. A hold of 0 succeeds. */
     public void hold(Kind kind, int accountId, long micros, long reference) {
-        PaymentCause cause =
+        Purpose purpose =
                 switch (kind) {
-                    case BOND -> PaymentCause.BOND;
-                    case ORDER -> PaymentCause.ofBid(reference);
-                    case CERTIFICATES -> PaymentCause.ofLease(reference, Purpose.CERTIFICATES);
-                    case CREDITS -> PaymentCause.ofLease(reference, Purpose.CARBON_CREDITS);
-                    default -> PaymentCause.ofLease(reference, Purpose.RENT);
+                    case BOND -> Purpose.BOND;
+                    case CERTIFICATES -> Purpose.CERTIFICATES;
+                    case CREDITS -> Purpose.CARBON_CREDITS;
+                    default -> Purpose.RENT;
                 };
-        if (kind != Kind.LEASE || !routes.hold(reference, micros, cause.describe())) {
-            payments.hold(grid.sql(), Subject.of(kind, reference), accountId, new Money(micros), cause.describe());
-        }
+        DealId deal =
+                switch (kind) {
+                    case BOND -> new DealId(GridDeals.BOND, accountId);
+                    case ORDER -> new DealId(GridDeals.BID, reference);
+                    case CONTRACT -> new DealId(GridDeals.CONTRACT, reference);
+                    default -> new DealId(GridDeals.LEASE, reference);
+                };
+        journal.requestHold(kind, purpose, Held.transit(deal, accountId), micros);
     }
 
-    /** Asks the exchange to hold an account's cash for the subject of a cause. */
-    public void hold(Kind kind, int accountId, long micros, PaymentCause cause) {
-        payments.hold(grid.sql(), Subject.of(kind, cause.subjectId()), accountId, new Money(micros), cause.describe());
-    }
-
-    /** Returns held cash, and stores why. */
-    public void release(int accountId, long micros, PaymentCause cause) {
-        pay(accountId, accountId, micros, cause);
-    }
-
-    /** Returns held cash. */
+    /** Returns cash that is held for the lease with this number. */
     public void release(int accountId, long micros, long reference) {
         pay(accountId, accountId, micros, reference);
     }
 
-    /** Pays held cash, and stores why. */
-    public void pay(int accountId, int toAccountId, long micros, PaymentCause cause) {
-        pay(accountId, toAccountId, micros, cause.subjectId(), cause.describe());
-    }
-
-    /** Pays held cash; to its own account, that is a release. */
+    /** Pays cash that is held for the lease with this number, by an entry that is on no bill. To its own account, that is a release. */
     public void pay(int accountId, int toAccountId, long micros, long reference) {
-        pay(accountId, toAccountId, micros, reference, PaymentPurpose.UNKNOWN);
-    }
-
-    private void pay(int accountId, int toAccountId, long micros, long reference, PaymentPurpose purpose) {
-        routes.pay(accountId, toAccountId, Math.max(0, micros), reference, purpose);
+        DealId deal = new DealId(GridDeals.LEASE, reference);
+        Held from = grid.leases.find(reference).stream()
+                .flatMap(lease -> Held.allOf(lease).stream())
+                .filter(held -> held.accountId() == accountId)
+                .findFirst()
+                .orElse(Held.transit(deal, accountId));
+        journal.begin(accountId == toAccountId ? GridEntryType.RELEASE : GridEntryType.DEBT_PAYMENT, deal)
+                .pay(new Flow(Purpose.RENT, accountId, toAccountId, Flow.Booking.NONE), from, Math.max(0, micros))
+                .post();
     }
 
     /** Pays cash that is not held yet. The payer sells nothing while the exchange rejects the hold. */
     public void claim(int accountId, int toAccountId, long micros, long reference) {
-        claim(accountId, toAccountId, micros, reference, PaymentPurpose.UNKNOWN);
-    }
-
-    void claim(int accountId, int toAccountId, long micros, PaymentCause cause) {
-        claim(accountId, toAccountId, micros, cause.subjectId(), cause.describe());
-    }
-
-    private void claim(int accountId, int toAccountId, long micros, long reference, PaymentPurpose purpose) {
-        if (micros <= 0 || accountId == toAccountId) {
-            return;
-        }
-        Account debtor = grid.account(accountId);
-        if (debtor.closeOut != null && grid.cardCredit.funding(purpose).isEmpty()) {
-            grid.changed(debtor).closeOut.debtsMicros.merge(toAccountId, micros, Long::sum);
-        } else {
-            routes.claim(accountId, toAccountId, micros, reference, purpose);
-        }
+        journal.collect(new DealId(GridDeals.LEASE, reference), accountId, toAccountId, micros);
     }
 
     /** The claims that the exchange has rejected. */
@@ -139,8 +124,7 @@ public final class Escrow {
                     && !isCardMoney(claim)
                     && payments.withdrawClaim(grid.sql(), claim.id())) {
                 grid.changed(debtor).owedMicros -= claim.amount().micros();
-                debtor.closeOut.debtsMicros.merge(
-                        claim.toAccountId(), claim.amount().micros(), Long::sum);
+                debtor.closeOut.addDebt(claim.toAccountId(), claim.amount().micros());
             }
         }
     }
@@ -160,7 +144,7 @@ public final class Escrow {
         }
         grid.changed(grid.account(payeeId));
         long nettedMicros = Math.min(micros, closeOut.debtsMicros.getOrDefault(payerId, 0L));
-        closeOut.debtsMicros.merge(payerId, -nettedMicros, Long::sum);
+        closeOut.addDebt(payerId, -nettedMicros);
         closeOut.receiptsMicros.merge(payerId, micros - nettedMicros, Long::sum);
         return micros - nettedMicros;
     }
@@ -202,6 +186,17 @@ public final class Escrow {
         });
     }
 
+    /** Books the answer to a hold of rent, which may be card money, and returns the buyer. */
+    private int onRentHold(Payment hold) {
+        Lease lease = grid.leases.find(hold.subject().id()).orElseThrow();
+        long micros = hold.amount().micros();
+        if (hold.subject().units() != 0) {
+            grid.cardCredit.onHold(lease, hold.accountId(), micros, hold.isDone());
+        }
+        journal.leases().finishHold(lease, hold.accountId(), hold.isDone() ? micros : 0);
+        return lease.accountId;
+    }
+
     private void act(Payment payment) {
         Kind kind = Kind.valueOf(payment.subject().purpose());
         long micros = payment.amount().micros();
@@ -212,13 +207,11 @@ public final class Escrow {
                 grid.changed(grid.account(payment.accountId())).owedMicros += payment.isDone() ? -micros : micros;
             }
             if (payment.isDone()) {
-                PaymentPurpose purpose =
-                        PaymentLinks.purposeOf(grid.sql(), payment.id()).orElse(PaymentPurpose.UNKNOWN);
-                routes.payCash(payment.accountId(), payment.toAccountId(), micros, reference, purpose);
+                journal.payCollected(payment);
             }
         } else if (listeners.containsKey(kind)) {
             RejectReason reason = payment.isDone() ? RejectReason.NONE : RejectReason.valueOf(payment.reason());
-            int accountId = routes.onHold(payment, reason);
+            int accountId = kind == Kind.LEASE ? onRentHold(payment) : payment.accountId();
             listeners
                     .get(kind)
                     .accept(new Movement(payment.id(), kind, accountId, 0, micros, reference, false), reason);

@@ -4,9 +4,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.money.BillItem;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.LeaseMoney;
-import org.calx.grid.internal.money.PaymentCause;
-import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.state.Amounts;
@@ -14,7 +17,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
 /** Makes the provider of a firm lease that has no contract pay the rise of the curve on the hours that it does not deliver. */
-record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
+record LeaseDamages(Grid grid, GridJournal journal) {
     /** So much lost time of a whole lease costs only its rent, since an unpaid claim stops all of a provider's sales. */
     private static final long FREE_LOSS_S = 24 * Amounts.HOUR_S;
 
@@ -81,17 +84,15 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
     private void compensate(Lease lease, Lease.Claim claim, long unitS) {
         int providerId = firmOrigin(lease).orElseThrow().seller;
         long priceMicros = providerPriceMicros(lease);
-        PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(claim.fromS(), claim.toS(), 0);
+        Posting posting = journal.begin(GridEntryType.DAMAGES, lease)
+                .during(claim.fromS(), claim.toS(), unitS)
+                .billedAs(BillItem.credit(lease));
         new Holders(lease, priceMicros).share(priceMicros + claim.riseMicros(), unitS, (holder, micros) -> {
             if (micros > 0 && holder != providerId) {
-                pay(lease, providerId, holder, micros, cause);
-                if (holder == lease.accountId) {
-                    bills.charge(lease, Bills.Kind.CREDIT, claim.fromS(), claim.toS(), 0, -micros);
-                } else {
-                    bills.earn(holder, micros);
-                }
+                pay(posting, lease, Flow.compensation(providerId, holder, lease), micros);
             }
         });
+        posting.post();
     }
 
     /** The curve's mean move on an hour since it was agreed; 0 without a curve. */
@@ -110,13 +111,13 @@ record LeaseDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     /** From the bond of a guaranteed lease as far as that goes, and then from the provider's cash. */
-    private void pay(Lease lease, int providerId, int payeeId, long micros, PaymentCause cause) {
+    private void pay(Posting posting, Lease lease, Flow flow, long micros) {
         long bondMicros = lease.tier == Tier.GUARANTEED ? Math.min(micros, Settlement.freeCoverMicros(lease)) : 0;
         if (bondMicros > 0) {
-            new LeaseMoney(grid).payFromCover(lease, FLOW + " " + payeeId, bondMicros);
-            escrow.pay(providerId, payeeId, bondMicros, cause);
+            LeaseMoney money = journal.leases();
+            money.countPaid(lease, FLOW + " " + flow.payeeId(), bondMicros);
+            posting.pay(flow, money.cover(lease), bondMicros);
         }
-        escrow.claim(providerId, payeeId, micros - bondMicros, cause);
-        bills.earn(providerId, -micros);
+        posting.owe(flow, micros - bondMicros);
     }
 }

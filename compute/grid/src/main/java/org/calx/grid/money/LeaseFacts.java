@@ -209,7 +209,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
                                         lease.accountId,
                                         lease.id,
                                         provider)
-                        + ResaleFees.receivedMicros(lease, provider);
+                        + Settlement.receivedFeeMicros(lease, provider);
         if (first.isFirm) {
             return feesMicros
                     + lease.undeliveredMicros

@@ -16,7 +16,6 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.LostUsage;
-import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Rejection;
@@ -272,7 +271,7 @@ public final class Metering {
                 settlement.damages().onFeeUpheld(lease);
             }
             lease.released = null;
-            new LeaseMoney(grid).closeFee(lease);
+            settlement.journal.leases().closeFee(lease);
         }
         lease.disputedS = lease.dispute.fromS() < lease.dispute.toS() ? lease.dispute.toS() : lease.disputedS;
         lease.dispute = null;

@@ -1,57 +1,62 @@
 package org.calx.grid.money;
 
-import org.calx.grid.internal.money.PaymentCause;
-import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.Posting;
+import org.calx.grid.internal.money.Posting.Part;
+import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.money.Sale;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.ProtocolVersion;
 
-/** Divides a lease's payments from held cash between the seller, the buyers of its rent, and the venue's commission and tax. */
-record Proceeds(Grid grid, Escrow escrow, Bills bills, Lease lease) {
+/** Adds a lease's sales to an entry, divided between the buyers of its rent, the seller, and the venue's commission and tax. */
+record Proceeds(Grid grid, Bills bills, Lease lease, Posting posting) {
     /** Pays for usage, or claims a refund if it is negative. The payee pays the commission, and does not get it back with a refund. */
-    void payUsage(Sale sale, int payer, int payee, long micros, PaymentCause cause) {
+    void payUsage(Sale sale, Flow flow, Held from, long micros) {
         if (micros < 0) {
-            refund(sale, payer, payee, -micros, cause);
-        }
-        if (micros <= 0) {
+            refund(sale, flow, -micros);
             return;
         }
         boolean takesFees = grid.runtime.venue().venue().protocolVersion() >= ProtocolVersion.THIN_VENUE.number();
-        boolean isReturned = isReturned(payer, payee, cause);
+        boolean isReturned = isReturned(flow);
         Commission terms = takesFees && !isReturned ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
         long commissionMicros = terms.shareMicros(micros);
-        long taxMicros = book(sale, payer, payee, micros, commissionMicros, cause);
-        long netMicros = micros - commissionMicros - taxMicros;
-        if (!isReturned || payer == payee) {
-            netMicros = new SoldRents(grid, bills)
-                    .divert(lease, payee, netMicros, (investor, part) -> escrow.pay(payer, investor, part, cause));
+        long taxMicros = book(sale, flow, micros, commissionMicros);
+        long keptTaxMicros = Math.max(0, taxMicros);
+        long returnedTaxMicros = Math.max(0, -taxMicros);
+        long ownMicros = micros - commissionMicros - keptTaxMicros;
+        if (!isReturned || flow.payerId() == flow.payeeId()) {
+            ownMicros = new SoldRents(grid, bills)
+                    .divert(
+                            lease,
+                            flow.payeeId(),
+                            ownMicros,
+                            (investor, part) -> posting.pay(flow, Part.SOLD_RENT, from, investor, part));
         }
-        escrow.pay(payer, payee, netMicros, cause);
-        new Earnings(grid).takeCommission(payee, cause, micros, commissionMicros);
-        payVenue(payer, commissionMicros + Math.min(0, taxMicros), Purpose.COMMISSION, cause);
-        payVenue(payer, taxMicros, Purpose.TAX, cause);
+        posting.pay(flow, from, ownMicros)
+                .pay(flow, Part.COMMISSION, from, Commission.PAYEE_ID, commissionMicros - returnedTaxMicros)
+                .pay(flow, Part.TAX, from, Commission.PAYEE_ID, keptTaxMicros)
+                .pay(flow, Part.RETURNED_TAX, from, flow.payeeId(), returnedTaxMicros);
     }
 
     /** Pays a release fee, which has no commission. */
-    void payFee(Sale sale, int payer, int payee, long micros, PaymentCause cause) {
-        long taxMicros = book(sale, payer, payee, micros, 0, cause);
-        long restMicros = new SoldRents(grid, bills)
+    void payFee(Sale sale, Flow flow, Held from, long micros) {
+        long taxMicros = book(sale, flow, micros, 0);
+        long ownMicros = new SoldRents(grid, bills)
                 .divertProceeds(
-                        payee,
+                        flow.payeeId(),
                         lease.contract(),
                         micros - taxMicros,
-                        (investor, part) -> escrow.pay(payer, investor, part, cause));
-        escrow.pay(payer, payee, restMicros, cause);
-        payVenue(payer, taxMicros, Purpose.TAX, cause);
-        bills.earn(payee, micros);
+                        (investor, part) -> posting.pay(flow, Part.SOLD_RENT, from, investor, part));
+        posting.pay(flow, from, ownMicros).pay(flow, Part.TAX, from, Commission.PAYEE_ID, taxMicros);
     }
 
     /** Claims a payment back from its payee. */
-    void refund(Sale sale, int payer, int payee, long micros, PaymentCause cause) {
-        book(sale, payer, payee, -micros, 0, cause);
-        escrow.claim(payee, payer, micros, cause);
+    void refund(Sale sale, Flow paid, long micros) {
+        book(sale, paid, -micros, 0);
+        posting.owe(paid.reversed(), micros);
     }
 
     /** What a seller adds to hours that it has sold at a loss. */
@@ -60,32 +65,22 @@ record Proceeds(Grid grid, Escrow escrow, Bills bills, Lease lease) {
     }
 
     /** Returns the tax to keep back from the payee; negative for what is returned to it out of the commission. */
-    private long book(Sale sale, int payer, int payee, long micros, long commissionMicros, PaymentCause cause) {
-        if (isReturned(payer, payee, cause)) {
-            sale.addWithoutSupply(payer, micros);
+    private long book(Sale sale, Flow flow, long micros, long commissionMicros) {
+        if (isReturned(flow)) {
+            sale.addWithoutSupply(flow.payerId(), micros);
             return 0;
         }
-        sale.add(payer, payee, micros, commissionMicros);
-        return new Earnings(grid).keepTax(payee, commissionMicros, micros - commissionMicros);
+        sale.add(flow.payerId(), flow.payeeId(), micros, commissionMicros);
+        return new ProviderTax(grid).take(flow.payeeId(), commissionMicros, micros - commissionMicros);
     }
 
     /** Card money for a related provider goes back to the buyer, so there is no payment to take a share of. */
-    private boolean isReturned(int payer, int payee, PaymentCause cause) {
-        return payer == payee
-                || grid.cardCredit.isRelated(payer, payee)
+    private boolean isReturned(Flow flow) {
+        return flow.payerId() == flow.payeeId()
+                || grid.cardCredit.isRelated(flow.payerId(), flow.payeeId())
                         && grid.cardCredit
-                                .funding(cause.describe())
-                                .filter(funding -> funding.accountId() == payer)
+                                .funding(lease.contract())
+                                .filter(funding -> funding.accountId() == flow.payerId())
                                 .isPresent();
-    }
-
-    private void payVenue(int payer, long micros, Purpose purpose, PaymentCause cause) {
-        if (micros > 0) {
-            escrow.pay(
-                    payer,
-                    Commission.PAYEE_ID,
-                    micros,
-                    PaymentCause.ofLease(lease.id, purpose).during(cause.fromS(), cause.toS(), 0));
-        }
     }
 }

@@ -1,10 +1,13 @@
 package org.calx.grid.money;
 
-import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.contracts.ContractParts;
+import org.calx.grid.internal.money.BillItem;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.internal.money.PaymentCause;
-import org.calx.grid.internal.money.Sale;
+import org.calx.grid.internal.money.Posting;
+import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
@@ -48,24 +51,20 @@ record RentAdjustments(Grid grid, ContractDamages damages) {
     }
 
     private void pay(FirmContract contract, IndexRent.Period period, long micros) {
-        PaymentCause cause = PaymentCause.ofContract(contract.id, PaymentCause.Purpose.CORRECTION)
-                .during(period.startS, period.endS, 0);
+        BillItem item =
+                damages.escrow().journal().statements().item(contract, BillItem.Kind.CORRECTION, period.startS, 0);
+        Posting posting = damages.escrow()
+                .journal()
+                .begin(GridEntryType.INDEX_ADJUSTMENT, contract)
+                .during(period.startS, period.endS, period.deliveredUnitS)
+                .billedAs(item);
+        Flow flow = ContractDamages.flow(contract, PaymentCause.Purpose.CORRECTION, micros > 0);
         int providerId = contract.provider.accountId;
-        Sale sale = damages.bills().sale(contract, Bills.Kind.CORRECTION, period.startS);
-        sale.add(contract.accountId, providerId, micros, 0);
-        if (micros > 0) {
-            // Only held cash pays the venue. Any other tax is kept back from the provider's next rent.
-            long taxMicros = new Earnings(grid).keepTax(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
-            damages.pay(
-                    contract,
-                    ContractSide.BUYER,
-                    Commission.PAYEE_ID,
-                    taxMicros,
-                    PaymentCause.ofContract(contract.id, PaymentCause.Purpose.TAX));
-            damages.pay(contract, ContractSide.BUYER, providerId, micros - taxMicros, cause);
-        } else {
-            damages.pay(contract, ContractSide.PROVIDER, contract.accountId, -micros, cause);
-        }
-        damages.bills().charge(contract, Bills.Kind.CORRECTION, period.startS, period.endS, micros, sale);
+        item.sale().add(contract.accountId, providerId, micros, 0);
+        // Only held cash pays the venue. Any other tax is kept back from the provider's next rent.
+        long taxMicros = new ProviderTax(grid).take(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
+        damages.pay(posting, contract, flow, Posting.Part.TAX, Commission.PAYEE_ID, taxMicros);
+        damages.pay(posting, contract, flow, Posting.Part.OWN, flow.payeeId(), Math.abs(micros) - taxMicros);
+        posting.post();
     }
 }

@@ -7,9 +7,14 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.money.BillItem;
+import org.calx.grid.internal.money.Flow;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.money.GridJournal;
+import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.LeaseMoney;
-import org.calx.grid.internal.money.PaymentCause;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.Sale;
 import org.calx.grid.internal.storage.DiskRent;
 import org.calx.grid.state.Amounts;
@@ -23,27 +28,27 @@ public final class Settlement {
     /** The guaranteed tier credits lost time beyond one part in this many: 99.9 % availability. */
     private static final long LOSS_ALLOWED_ONE_IN = 1_000;
 
+    /** With an account, these are keys in {@link Lease#paidMicros}. */
+    private static final String CREDIT_KEY = "CREDIT ";
+
+    private static final String FEE_KEY = "FEE ";
+
     private final Grid grid;
     private final Escrow escrow;
+
+    /** Internal: not a supported API. */
+    public final GridJournal journal;
+
     private final Bills bills;
     private final LeaseMoney money;
-
-    /** Who pays whom. Each flow has a cumulative total for each payee. */
-    private enum Flow {
-        /** The buyer pays a provider, or a reseller its margin. */
-        USAGE,
-        /** The seller pays a provider what it costs above the buyer's price. */
-        COVER,
-        /** The seller pays the buyer for lost time. */
-        CREDIT
-    }
 
     /** Settles the leases of this grid. */
     public Settlement(Grid grid, Escrow escrow, Bills bills) {
         this.grid = grid;
         this.escrow = escrow;
+        journal = escrow.journal();
         this.bills = bills;
-        money = new LeaseMoney(grid);
+        money = journal.leases();
     }
 
     /** Does what is due for a lease that runs or has ended. @return when to call again, unless the lease changes before */
@@ -68,7 +73,7 @@ public final class Settlement {
             long toS = Math.min(Math.min(lease.payableS, lease.movedAfterS(fromS)), bills.monthEndS(fromS));
             toS = Math.min(toS, grid.taxRules.nextChangeS(fromS));
             grid.changed(lease).settledS = Math.min(toS, lease.upheldEdgeAfterS(fromS));
-            pay(lease, fromS, Bills.Kind.USAGE, fromS);
+            pay(lease, fromS, BillItem.Kind.USAGE, fromS);
             return nowS;
         }
         if (lease.isOver() && lease.settledS >= lease.endS && lease.pendingMicros == 0) {
@@ -103,55 +108,62 @@ public final class Settlement {
     /** The same with the start of the lowered time, whose tax is refunded first. */
     void correct(Lease lease, long loweredS) {
         if (lease.usedUnitS(lease.startS, lease.settledS) != lease.billedUnitS) {
-            pay(grid.changed(lease), lease.startS, Bills.Kind.CORRECTION, loweredS);
+            pay(grid.changed(lease), lease.startS, BillItem.Kind.CORRECTION, loweredS);
         }
     }
 
-    private void pay(Lease lease, long fromS, Bills.Kind kind, long suppliedS) {
+    private void pay(Lease lease, long fromS, BillItem.Kind kind, long suppliedS) {
         long unitS = lease.usedUnitS(lease.startS, lease.settledS) - lease.billedUnitS;
-        PaymentCause usage = PaymentCause.ofLease(
-                        lease.id, kind == Bills.Kind.USAGE ? Purpose.USAGE : Purpose.CORRECTION)
-                .during(fromS, lease.settledS, unitS);
-        PaymentCause cover = PaymentCause.ofLease(lease.id, Purpose.COVER).during(fromS, lease.settledS, 0);
-        Sale rent = bills.sale(lease, kind, suppliedS, unitS);
-        Sale loss = proceeds(lease).cover(suppliedS);
-        long billedMicros = 0;
-        for (Map.Entry<Shares.Route, Long> total : Shares.totalsMicros(lease).entrySet()) {
-            int payee = total.getKey().payee();
-            switch (total.getKey().payer()) {
-                case Shares.BUYER -> {
-                    long micros = flow(lease, Flow.USAGE, payee, total.getValue());
-                    proceeds(lease).payUsage(rent, lease.accountId, payee, micros, usage);
-                    billedMicros += micros;
-                }
-                case Shares.SELLER ->
-                    proceeds(lease)
-                            .payUsage(
-                                    loss, lease.seller, payee, flow(lease, Flow.COVER, payee, total.getValue()), cover);
-                default -> payEarlierLoss(lease, total.getKey().payer(), payee, total.getValue(), cover);
+        boolean isUsage = kind == BillItem.Kind.USAGE;
+        BillItem item = journal.statements().item(lease, kind, suppliedS, unitS);
+        Posting posting = journal.begin(isUsage ? GridEntryType.USAGE : GridEntryType.CORRECTION, lease)
+                .during(fromS, lease.settledS, unitS)
+                .billedAs(item);
+        Proceeds proceeds = new Proceeds(grid, bills, lease, posting);
+        // Each route is brought to its total, as far as the cash that is held for it goes.
+        Shares.totalsMicros(lease).forEach((route, totalMicros) -> {
+            Held from = pocket(lease, route);
+            long micros = Math.min(totalMicros - lease.paidMicros.getOrDefault(route.key(), 0L), from.micros());
+            if (micros != 0) {
+                money.countPaid(lease, route.key(), micros);
+                Sale sale = route.payer() == Shares.BUYER ? item.sale() : proceeds.cover(suppliedS);
+                proceeds.payUsage(sale, flow(isUsage ? Purpose.USAGE : Purpose.CORRECTION, route, from), from, micros);
             }
-        }
-        bills.charge(lease, kind, fromS, lease.settledS, unitS, billedMicros, rent);
-        long lostUnitS = kind == Bills.Kind.USAGE ? lostUnitS(lease, fromS, unitS) : -unitS;
+        });
+        posting.post();
+        long lostUnitS = isUsage ? lostUnitS(lease, fromS, unitS) : -unitS;
         grid.providers.record(lease, fromS, record -> {
             record.deliveredUnitS += unitS;
             record.lostUnitS += lostUnitS;
         });
-        if (kind == Bills.Kind.USAGE) {
+        if (isUsage) {
             damages().onSettled(lease, fromS, lostUnitS);
         } else {
             damages().onCorrected(lease, lostUnitS);
         }
-        if (lease.tier == Tier.GUARANTEED) {
-            PaymentCause credit = PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, lease.settledS, 0);
-            long micros = flow(lease, Flow.CREDIT, lease.accountId, creditMicros(lease));
-            escrow.pay(lease.seller, lease.accountId, micros, credit);
-            bills.charge(lease, Bills.Kind.CREDIT, fromS, lease.settledS, 0, -micros);
+        long creditMicros = lease.tier == Tier.GUARANTEED ? unpaidCreditMicros(lease) : 0;
+        if (creditMicros > 0) {
+            money.countPaid(lease, CREDIT_KEY + lease.accountId, creditMicros);
+            journal.begin(GridEntryType.AVAILABILITY_CREDIT, lease)
+                    .during(fromS, lease.settledS, 0)
+                    .billedAs(BillItem.credit(lease))
+                    .pay(Flow.compensation(lease.seller, lease.accountId, lease), money.cover(lease), creditMicros)
+                    .post();
         }
     }
 
-    private Proceeds proceeds(Lease lease) {
-        return new Proceeds(grid, escrow, bills, lease);
+    private Held pocket(Lease lease, Shares.Route route) {
+        return switch (route.payer()) {
+            case Shares.BUYER -> Held.rent(lease);
+            case Shares.SELLER -> money.cover(lease);
+            default -> Held.earlierCover(lease, route.payer());
+        };
+    }
+
+    private static Flow flow(Purpose buyersPurpose, Shares.Route route, Held from) {
+        return route.payer() == Shares.BUYER
+                ? Flow.charge(buyersPurpose, from.accountId(), route.payee())
+                : new Flow(Purpose.COVER, from.accountId(), route.payee(), Flow.Booking.EARNINGS);
     }
 
     ContractDamages damages() {
@@ -159,7 +171,7 @@ public final class Settlement {
     }
 
     /** Lost time at the first price. The allowance is that of the whole lease, and a credit is never taken back. */
-    private long creditMicros(Lease lease) {
+    private long unpaidCreditMicros(Lease lease) {
         long lostUnitS = lease.units * (lease.settledS - lease.startS)
                 - lease.billedUnitS
                 - new ExcusedHours(grid).unitS(lease, lease.startS, lease.settledS);
@@ -171,8 +183,8 @@ public final class Settlement {
         long creditMicros = Math.max(0, lostUnitS - allowedUnitS)
                 * lease.pricesMicros.firstEntry().getValue()
                 / Amounts.HOUR_S;
-        long paidMicros = lease.paidMicros.getOrDefault(Flow.CREDIT + " " + lease.accountId, 0L);
-        return Math.clamp(creditMicros, paidMicros, paidMicros + freeCoverMicros(lease));
+        long paidMicros = lease.paidMicros.getOrDefault(CREDIT_KEY + lease.accountId, 0L);
+        return Math.clamp(creditMicros - paidMicros, 0, freeCoverMicros(lease));
     }
 
     /** What is missing of the time that has just been settled. Only failures count for a lease that need not run throughout. */
@@ -212,64 +224,48 @@ public final class Settlement {
         return Math.max(0, lease.coverMicros - promisedMicros);
     }
 
-    /** Brings a flow to its total, as far as the money held for it goes. @return what to pay; negative for a refund */
-    private long flow(Lease lease, Flow flow, int payee, long totalMicros) {
-        String key = flow + " " + payee;
-        int payer = flow == Flow.USAGE ? lease.accountId : lease.seller;
-        long micros = Math.min(
-                totalMicros - lease.paidMicros.getOrDefault(key, 0L),
-                flow == Flow.USAGE ? lease.heldMicros : lease.coverMicros);
-        if (micros == 0) {
-            return 0;
-        }
-        if (flow != Flow.CREDIT) {
-            bills.earn(payee, micros);
-        }
-        if (flow == Flow.USAGE) {
-            money.payFromHeld(lease, key, micros);
-        } else {
-            money.payFromCover(lease, key, micros);
-            bills.earn(payer, -micros);
-        }
-        return micros;
-    }
-
-    /** Brings what an earlier reseller pays of its loss to its total, as far as its cover goes. */
-    private void payEarlierLoss(Lease lease, int index, int payee, long totalMicros, PaymentCause cause) {
-        Lease.Reseller reseller = lease.resellers.get(index);
-        String key = "RESELLER " + index + " " + payee;
-        long micros = Math.min(totalMicros - lease.paidMicros.getOrDefault(key, 0L), reseller.coverMicros);
-        money.payFromReseller(lease, reseller, key, micros);
-        bills.earn(payee, micros);
-        bills.earn(reseller.accountId, -micros);
-        proceeds(lease).payUsage(proceeds(lease).cover(cause.fromS()), reseller.accountId, payee, micros, cause);
-    }
-
-    /** Pays the fee for releasing time early, to whoever sold it. */
+    /** Pays the fee for releasing time early, to the account that sold it. */
     public void payFee(Lease lease, long micros, long fromS, long toS) {
-        money.payFee(lease, micros);
+        money.openFee(lease, micros);
         new LostLeases(grid).noteFee(lease, micros);
-        PaymentCause cause = PaymentCause.ofLease(lease.id, Purpose.FEE).during(fromS, toS, 0);
-        Sale fee = bills.sale(lease, Bills.Kind.FEE, grid.nowS(), 0);
-        proceeds(lease).payFee(fee, lease.accountId, lease.seller, micros, cause);
-        bills.charge(lease, Bills.Kind.FEE, fromS, toS, 0, micros, fee);
+        postFee(lease, Map.of(new Shares.Route(Shares.BUYER, lease.seller), micros), fromS, toS);
     }
 
-    /** The same for resold time, which has several payers and payees. */
+    /** Pays the fee for releasing resold time, which has several payers and payees. */
     public void payResaleFee(Lease lease, long micros, long fromS) {
-        new ResaleFees(grid, escrow, bills).pay(lease, micros, fromS);
+        Map<Shares.Route, Long> totals = Shares.feeTotalsMicros(lease, micros, fromS);
+        totals.forEach((route, totalMicros) -> money.countPaid(lease, FEE_KEY + route.payee(), totalMicros));
+        postFee(lease, totals, fromS, lease.endS);
+    }
+
+    /** What an account has received of a resold lease's fee. */
+    static long receivedFeeMicros(Lease lease, int accountId) {
+        return lease.paidMicros.getOrDefault(FEE_KEY + accountId, 0L);
+    }
+
+    private void postFee(Lease lease, Map<Shares.Route, Long> totalsMicros, long fromS, long toS) {
+        BillItem item = journal.statements().item(lease, BillItem.Kind.FEE, grid.nowS(), 0);
+        Posting posting = journal.begin(GridEntryType.RELEASE_FEE, lease)
+                .during(fromS, toS, 0)
+                .billedAs(item);
+        Proceeds proceeds = new Proceeds(grid, bills, lease, posting);
+        totalsMicros.forEach((route, totalMicros) -> {
+            Held from = pocket(lease, route);
+            Sale sale = route.payer() == Shares.BUYER ? item.sale() : proceeds.cover(grid.nowS());
+            // Rounding must not take more than the pocket has.
+            proceeds.payFee(sale, flow(Purpose.FEE, route, from), from, Math.clamp(totalMicros, 0, from.micros()));
+        });
+        posting.post();
     }
 
     /** Makes a provider pay a buyer for sold hours in which it has announced maintenance. */
     public void creditMaintenance(Lease lease, int provider, long micros, long fromS, long toS) {
         if (micros > 0 && provider != lease.accountId) {
-            escrow.claim(
-                    provider,
-                    lease.accountId,
-                    micros,
-                    PaymentCause.ofLease(lease.id, Purpose.CREDIT).during(fromS, toS, 0));
-            bills.earn(provider, -micros);
-            bills.charge(grid.changed(lease), Bills.Kind.CREDIT, fromS, toS, 0, -micros);
+            journal.begin(GridEntryType.MAINTENANCE_CREDIT, lease)
+                    .during(fromS, toS, 0)
+                    .billedAs(BillItem.credit(lease))
+                    .owe(Flow.compensation(provider, lease.accountId, lease), micros)
+                    .post();
         }
     }
 
@@ -278,18 +274,15 @@ public final class Settlement {
         bills.lose(sold, micros);
     }
 
-    /** Takes that fee back from whoever got it. */
+    /** Takes a release fee back from the lease's seller. */
     void refundFee(Lease lease) {
-        Sale fee = bills.sale(lease, Bills.Kind.FEE, lease.feeS, 0);
-        proceeds(lease)
-                .refund(
-                        fee,
-                        lease.accountId,
-                        lease.seller,
-                        lease.feeMicros,
-                        PaymentCause.ofLease(lease.id, Purpose.FEE).during(lease.feeS, grid.nowS(), 0));
-        bills.earn(lease.seller, -lease.feeMicros);
-        bills.charge(grid.changed(lease), Bills.Kind.FEE, lease.feeS, grid.nowS(), 0, -lease.feeMicros, fee);
+        BillItem item = journal.statements().item(lease, BillItem.Kind.FEE, lease.feeS, 0);
+        Posting posting = journal.begin(GridEntryType.FEE_REFUND, lease)
+                .during(lease.feeS, grid.nowS(), 0)
+                .billedAs(item);
+        new Proceeds(grid, bills, lease, posting)
+                .refund(item.sale(), Flow.charge(Purpose.FEE, lease.accountId, lease.seller), lease.feeMicros);
+        posting.post();
     }
 
     /** Returns the buyer's money that the unpaid time cannot need. Each payee's rounding may carry a micro. */
@@ -297,8 +290,7 @@ public final class Settlement {
         long unpaidMicros = lease.valueMicros(lease.settledS, lease.endS);
         long surplusMicros = lease.heldMicros - unpaidMicros - (unpaidMicros == 0 ? 0 : lease.paidMicros.size());
         if (surplusMicros > 0) {
-            money.release(lease, surplusMicros);
-            escrow.release(lease.accountId, surplusMicros, PaymentCause.ofLease(lease.id, Purpose.RENT));
+            journal.release(Purpose.RENT, Held.rent(lease), surplusMicros);
         }
     }
 
@@ -307,14 +299,7 @@ public final class Settlement {
         if (lease.state != LeaseState.REJECTED) {
             new LeaseStates(grid).move(lease, LeaseState.SETTLED);
         }
-        escrow.release(lease.accountId, lease.heldMicros, PaymentCause.ofLease(lease.id, Purpose.RENT));
-        if (lease.tier != Tier.GUARANTEED) {
-            escrow.release(lease.seller, lease.coverMicros, PaymentCause.ofLease(lease.id, Purpose.COVER));
-        }
-        for (Lease.Reseller reseller : lease.resellers) {
-            escrow.release(reseller.accountId, reseller.coverMicros, PaymentCause.ofLease(lease.id, Purpose.COVER));
-        }
-        money.releaseAll(lease);
+        money.releaseAll(grid.changed(lease));
         grid.account(lease.accountId).leases.remove(lease);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
@@ -24,17 +25,28 @@ final class Shares {
     /** Stands for the seller. */
     static final int SELLER = -1;
 
+    private static final Comparator<Route> BUYER_FIRST =
+            Comparator.comparingInt(Route::payer).thenComparingInt(Route::payee);
+
     private Shares() {}
 
     /** One payer and one payee's account. */
-    record Route(int payer, int payee) {}
+    record Route(int payer, int payee) {
+        /** Its key in {@link Lease#paidMicros}. */
+        String key() {
+            return switch (payer) {
+                case BUYER -> "USAGE " + payee;
+                case SELLER -> "COVER " + payee;
+                default -> "RESELLER " + payer + " " + payee;
+            };
+        }
+    }
 
     private record Party(int id, long micros) {}
 
     /** The totals of the settled time, rounded down, the buyer's first. */
     static Map<Route, Long> totalsMicros(Lease lease) {
-        Map<Route, Long> totals =
-                new TreeMap<>(Comparator.comparingInt(Route::payer).thenComparingInt(Route::payee));
+        Map<Route, Long> totals = new TreeMap<>(BUYER_FIRST);
         lease.pricesMicros.forEach((termS, priceMicros) -> {
             long untilS = Math.min(
                     lease.settledS, Objects.requireNonNullElse(lease.pricesMicros.higherKey(termS), Long.MAX_VALUE));
@@ -45,6 +57,20 @@ final class Shares {
             }
         });
         totals.replaceAll((_, total) -> total / Amounts.HOUR_S);
+        return totals;
+    }
+
+    /** The totals of a fee for resold hours. Each reseller ends as if they had been delivered, and the provider, who has them back, gets less. */
+    static Map<Route, Long> feeTotalsMicros(Lease lease, long feeMicros, long fromS) {
+        Placement placement = lease.current(fromS).getFirst();
+        Map<Route, Long> totals = new TreeMap<>(BUYER_FIRST);
+        totals.putAll(rates(lease, placement, lease.priceMicros()));
+        totals.replaceAll((_, rate) -> ContractValue.valueMicros(rate, lease.units * (lease.endS - fromS)));
+        long rentMicros = totals.entrySet().stream()
+                .filter(total -> total.getKey().payer() == BUYER)
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+        totals.merge(new Route(BUYER, placement.payee), feeMicros - rentMicros, Long::sum);
         return totals;
     }
 

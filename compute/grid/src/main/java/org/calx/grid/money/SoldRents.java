@@ -134,7 +134,6 @@ record SoldRents(Grid grid, Bills bills) {
                 restMicros -= take(seller, payee, rent, earnedMicros(rent), boundMicros, pay);
             }
         }
-        bills.earn(payee, restMicros - micros);
         return restMicros;
     }
 
@@ -147,9 +146,6 @@ record SoldRents(Grid grid, Bills bills) {
                 restMicros -= take(seller, sellerId, rent, rent.faceMicros, restMicros, pay);
             }
         }
-        if (restMicros < micros) {
-            bills.earn(sellerId, restMicros - micros);
-        }
         return restMicros;
     }
 
@@ -159,7 +155,6 @@ record SoldRents(Grid grid, Bills bills) {
         if (micros > 0) {
             grid.changed(seller);
             rent.paidMicros += micros;
-            bills.earn(rent.investorId, micros);
             seller.soldRents.forEach((saleId, sold) -> {
                 if (sold == rent) {
                     new LostRentSales(grid).note(seller.accountId, saleId, rent.investorId, micros, payee);

@@ -133,6 +133,7 @@ public final class Grid {
             contracts,
             instances);
     private final List<Runnable> loaders = new ArrayList<>();
+    private final List<Runnable> finishers = new ArrayList<>();
     private final Set<Document> changed = new LinkedHashSet<>();
     private final GridClock clock;
     private Transaction transaction;
@@ -201,6 +202,7 @@ public final class Grid {
             Function<Transaction, T> storing = current -> {
                 transaction = current;
                 T result = work.get();
+                finishers.forEach(Runnable::run);
                 ownership.beforeCommit(changed);
                 changed.forEach(document -> tables.forEach(table -> table.save(document)));
                 return result;
@@ -269,6 +271,11 @@ public final class Grid {
             loaders.forEach(Runnable::run);
             return null;
         });
+    }
+
+    /** Adds work that ends each transaction, before its documents are stored. Internal: not a supported API. */
+    public void beforeCommit(Runnable finisher) {
+        finishers.add(finisher);
     }
 
     /** Adds work that rebuilds an index whenever the documents are read from the store. */

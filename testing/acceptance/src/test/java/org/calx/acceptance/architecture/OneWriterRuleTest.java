@@ -47,7 +47,7 @@ class OneWriterRuleTest {
         Map<String, Set<String>> writers = fieldWriters(new ClassFileImporter().importUrls(modules()));
         assertThat(writers)
                 .containsEntry("org.calx.grid.state.Lease.state", Set.of("org.calx.grid.internal.leases.LeaseStates"))
-                .containsEntry("org.calx.grid.state.Lease.heldMicros", Set.of("org.calx.grid.internal.money.LeaseMoney"))
+                .containsEntry("org.calx.grid.state.Lease.heldMicros", Set.of("org.calx.grid.internal.money.Held"))
                 .containsKeys("org.calx.finance.credit.Facility.state", "org.calx.bridge.Transfer.micros");
         assertThat(shared(writers)).isEmpty();
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.calx.grid.internal.facts.AccountReports;
+import org.calx.grid.internal.money.GridDeals;
 import org.calx.grid.internal.state.CloseOut;
 import org.calx.grid.market.FirmContracts;
 import org.calx.grid.market.Fleets;
@@ -14,6 +15,7 @@ import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.service.internal.journal.DealId;
 import org.calx.view.Obligations;
 
 /** Closes out the accounts whose default is declared, and returns their held cash for their creditors. */
@@ -94,8 +96,8 @@ public final class Defaulters {
         account.defaultedS = 0;
         accountIds.remove(account.accountId);
         if (closeOut != null && !closeOut.isReported) {
-            closeOut.debtsMicros.forEach(
-                    (creditorId, micros) -> escrow.claim(account.accountId, creditorId, micros, 0));
+            closeOut.debtsMicros.forEach((creditorId, micros) -> escrow.journal()
+                    .collect(new DealId(GridDeals.ACCOUNT, account.accountId), account.accountId, creditorId, micros));
         }
     }
 }

@@ -6,18 +6,12 @@ import java.util.Locale;
 import java.util.Optional;
 import org.calx.grid.state.Amounts;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Period;
 
-/**
- * What a payment is for.
- *
- * @param subject {@code lease} or {@code bid}; empty for a bond
- * @param subjectId its number, which is the payment's reference at the exchange
- * @param fromS the start of the time that is paid for, in seconds since 1970
- * @param toS the end of that time; 0 if the payment is not for time
- * @param unitS the GPU-seconds or core-seconds billed for that time
- */
-public record PaymentCause(Purpose purpose, String subject, long subjectId, long fromS, long toS, long unitS) {
-    public static final PaymentCause BOND = new PaymentCause(Purpose.BOND, "", 0, 0, 0, 0);
+/** Says what a payment is for, as customers are shown it. */
+public final class PaymentCause {
+    private PaymentCause() {}
 
     /** Stored and shown in lower case. */
     public enum Purpose {
@@ -36,40 +30,36 @@ public record PaymentCause(Purpose purpose, String subject, long subjectId, long
         /** The venue's share of a payment for usage. */
         COMMISSION,
         /** The VAT that a venue as principal keeps back from a payment to a provider. */
-        TAX
+        TAX,
+        /** A debt whose cause is no longer known. */
+        DEBT;
+
+        /** Returns the purpose as it is stored and shown. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    /** A payment for a lease. */
-    public static PaymentCause ofLease(long leaseId, Purpose purpose) {
-        return new PaymentCause(purpose, "lease", leaseId, 0, 0, 0);
-    }
-
-    /** A payment under a firm contract. */
-    public static PaymentCause ofContract(long contractId, Purpose purpose) {
-        return new PaymentCause(purpose, "contract", contractId, 0, 0, 0);
-    }
-
-    /** A hold or a release for a bid in the lease book. */
-    public static PaymentCause ofBid(long orderId) {
-        return new PaymentCause(Purpose.RENT, "bid", orderId, 0, 0, 0);
-    }
-
-    /** The same with the time that is paid for. */
-    public PaymentCause during(long startS, long endS, long billedUnitS) {
-        return new PaymentCause(purpose, subject, subjectId, startS, endS, billedUnitS);
-    }
-
-    /** As it is stored with the payment. */
-    public PaymentPurpose describe() {
-        Optional<String> named = Optional.of(subject).filter(name -> !name.isEmpty());
-        Optional<Long> endS = Optional.of(toS).filter(timeS -> timeS != 0);
+    /** Returns what is stored with a payment of a deal. Only a lease's usage and its corrections state hours. */
+    public static PaymentPurpose describe(Purpose purpose, DealId deal, Period period) {
+        Optional<DealId> named = Optional.of(deal).filter(_ -> GridDeals.reference(deal) != 0);
+        Optional<Long> endS = Optional.of(period.toS()).filter(timeS -> timeS != 0);
+        boolean isMetered =
+                GridDeals.LEASE.equals(deal.kind()) && (purpose == Purpose.USAGE || purpose == Purpose.CORRECTION);
         return new PaymentPurpose(
-                Optional.of(purpose.name().toLowerCase(Locale.ROOT)),
-                named,
-                named.map(_ -> subjectId),
-                endS.map(_ -> fromS),
+                Optional.of(purpose.word()),
+                named.map(DealId::kind),
+                named.map(DealId::number),
+                endS.map(_ -> period.fromS()),
                 endS,
-                Optional.of(hours(unitS)).filter(hours -> hours.signum() != 0));
+                Optional.of(hours(period.quantity())).filter(hours -> isMetered && hours.signum() != 0));
+    }
+
+    /** Returns the unit-seconds of a result of {@link #hours}. */
+    public static long unitS(BigDecimal hours) {
+        return hours.multiply(BigDecimal.valueOf(Amounts.HOUR_S))
+                .setScale(0, RoundingMode.HALF_EVEN)
+                .longValueExact();
     }
 
     /** GPU-seconds or core-seconds as hours, with four decimals. */

@@ -8,7 +8,6 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.lost.LostLease;
 import org.calx.grid.internal.lost.LostLeases;
-import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -49,7 +48,7 @@ record LostRent(Grid grid, Settlement settlement) {
         int payerId = rent.getFirst().cash().accountId();
         long lastPaymentId = grid.sql().number("SELECT MAX(id) FROM calx_payment");
         Lease lease = rebuild(lost, delivered);
-        new LeaseMoney(grid).confirmHold(lease, heldMicros);
+        settlement.journal.leases().finishHold(lease, payerId, heldMicros);
         if (payerId != lease.accountId) {
             grid.cardCredit.adoptHold(lease, heldMicros);
         }

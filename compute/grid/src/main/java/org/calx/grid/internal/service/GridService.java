@@ -20,6 +20,7 @@ import org.calx.grid.internal.accounts.Departure;
 import org.calx.grid.internal.accounts.MonthUsage;
 import org.calx.grid.internal.accounts.Overview;
 import org.calx.grid.internal.hedging.HedgeRequests;
+import org.calx.grid.internal.money.DealHolds;
 import org.calx.grid.internal.money.RentTax;
 import org.calx.grid.internal.recovery.OutageDeadlines;
 import org.calx.grid.internal.recovery.UnclaimedDesk;
@@ -243,6 +244,7 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
             grid.cardCredit.loadTrustLevels();
             grid.commission.takeEffect(grid.sql());
             bills.adoptEarlierCharges();
+            new DealHolds(grid).postOpeningEntries(escrow.journal());
             return null;
         });
         escrow.resume();

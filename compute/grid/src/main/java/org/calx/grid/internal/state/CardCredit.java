@@ -310,7 +310,8 @@ public final class CardCredit {
                 : purpose.subjectId().flatMap(grid.leases::find).flatMap(lease -> funding(lease.contract()));
     }
 
-    private Optional<Funding> funding(long contractId) {
+    /** The card money of a lease and its parts, by the number of the lease that the provider agreed to. */
+    public Optional<Funding> funding(long contractId) {
         return grid.sql()
                 .first(
                         "SELECT account, payer, held_micros FROM card_lease WHERE contract = ?",

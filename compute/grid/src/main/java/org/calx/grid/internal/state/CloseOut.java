@@ -21,4 +21,9 @@ public final class CloseOut {
 
     /** Whether the finance service has taken over the debts. */
     public boolean isReported;
+
+    /** Adds to what the defaulter owes a creditor; a negative amount is set off. */
+    public void addDebt(int creditorId, long micros) {
+        debtsMicros.merge(creditorId, micros, Long::sum);
+    }
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.calx.grid.internal.api.ContractApi;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
@@ -219,11 +218,10 @@ public final class FirmContract extends Document {
             pendingRentMicros = rentMicros;
         }
 
-        /** Ends that request with the cash that is now held, which is 0 after a rejection. */
-        public void finishHold(long micros) {
+        /** Records that the exchange has answered the party's hold. */
+        public void finishHold() {
             pendingMicros = 0;
             pendingRentMicros = 0;
-            heldMicros += micros;
         }
 
         /** Adds a guarantor's cash that the exchange has held. */
@@ -231,28 +229,9 @@ public final class FirmContract extends Document {
             guaranteesMicros.merge(guarantorId, micros, Long::sum);
         }
 
-        /** Takes up to this much of a guarantor's cash, and returns the micros taken. */
-        public long drawGuarantee(int guarantorId, long maxMicros) {
-            long micros = Math.min(maxMicros, guaranteesMicros.get(guarantorId));
-            addGuarantee(guarantorId, -micros);
-            return micros;
-        }
-
-        /** Ends all guarantees, and returns the micros of each guarantor. */
-        public Map<Integer, Long> takeGuarantees() {
-            Map<Integer, Long> taken = new TreeMap<>(guaranteesMicros);
+        /** Forgets the guarantors, once their cash has returned. */
+        public void endGuarantees() {
             guaranteesMicros.clear();
-            return taken;
-        }
-
-        /** Takes held cash out of the contract. The caller pays it, returns it, or gives it to a lease. */
-        public void takeHeld(long micros) {
-            heldMicros -= micros;
-        }
-
-        /** Adds cash that the exchange already holds, such as a conversion's deposit. */
-        public void addHeld(long micros) {
-            heldMicros += micros;
         }
     }
 

@@ -1,0 +1,86 @@
+package org.calx.grid.internal.money;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.CardCredit.Funding;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Grid;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Entry;
+import org.calx.service.internal.journal.JournalStore;
+import org.calx.service.internal.journal.Leg;
+import org.calx.service.internal.journal.Period;
+import org.calx.service.internal.journal.Pocket;
+
+/** What the documents of the compute market say that each deal holds. Needs a transaction. */
+public record DealHolds(Grid grid) {
+    /** Returns the deals of all open documents that can hold cash. */
+    public List<DealId> open() {
+        return openDocuments().map(GridDeals::of).distinct().toList();
+    }
+
+    /** Returns the micros in each pocket of a deal that is not empty, by the pocket's name. */
+    public Map<String, Long> heldMicros(DealId deal) {
+        return documents(deal)
+                .flatMap(document -> Held.allOf(document).stream())
+                .filter(held -> held.micros() != 0)
+                .collect(Collectors.toMap(held -> held.pocket().name(), Held::micros, Long::sum, TreeMap::new));
+    }
+
+    /** Gives each deal that holds cash its opening entry, if the store is from before the journal. */
+    public void postOpeningEntries(GridJournal journal) {
+        if (!new JournalStore(grid.sql()).isEmpty()) {
+            return;
+        }
+        // Earlier releases kept one sum of card money for a lease and all its parts.
+        Map<Long, Long> assignedMicros = new HashMap<>();
+        openDocuments().forEach(document -> {
+            DealId deal = GridDeals.of(document);
+            Optional<Funding> card = grid.cardCredit.funding(PaymentCause.describe(Purpose.RENT, deal, Period.NONE));
+            List<Leg> legs = new ArrayList<>();
+            for (Held held : Held.allOf(document)) {
+                long cardMicros = 0;
+                if (card.isPresent() && card.get().accountId() == held.accountId()) {
+                    long contractId = card.get().contractId();
+                    cardMicros = Math.min(
+                            held.micros(), card.get().heldMicros() - assignedMicros.getOrDefault(contractId, 0L));
+                    assignedMicros.merge(contractId, cardMicros, Long::sum);
+                    legs.add(opening(EntryLegs.in(card.get().payerId(), held), cardMicros));
+                }
+                legs.add(opening(held.pocket(), held.micros() - cardMicros));
+            }
+            journal.journal().post(new Entry(deal, Entry.OPENING, Period.NONE, grid.settings.currency(), legs));
+        });
+    }
+
+    /** A negative balance is left to the audit, so that one damaged deal does not stop the upgrade. */
+    private static Leg opening(Pocket pocket, long micros) {
+        return new Leg(Entry.OPENING, Pocket.cash(pocket.accountId()), pocket, Math.max(0, micros));
+    }
+
+    private Stream<Document> openDocuments() {
+        return Stream.of(grid.leases, grid.orders, grid.contracts, grid.conversions, grid.accounts)
+                .flatMap(table -> table.open().stream());
+    }
+
+    private Stream<? extends Document> documents(DealId deal) {
+        long number = deal.number();
+        return switch (deal.kind()) {
+            case GridDeals.LEASE -> grid.leases.find(number).stream();
+            case GridDeals.BID -> grid.orders.find(number).stream();
+            case GridDeals.BOND -> grid.accounts.find(number).stream();
+            case GridDeals.CONTRACT ->
+                Stream.concat(
+                        grid.contracts.find(number).stream(),
+                        grid.conversions.open().stream().filter(conversion -> conversion.leaseId == number));
+            default -> Stream.empty();
+        };
+    }
+}
