@@ -24,11 +24,13 @@ final class MemoryNetwork implements HttpTransport {
     private static final String API_PATH = "/api/v2/";
 
     private final Faults faults;
+    private final Scheduler scheduler;
     private final Map<String, MemoryServer> servers = new TreeMap<>();
     private int nextPort = FIRST_EPHEMERAL_PORT;
 
-    MemoryNetwork(Faults faults) {
-        this.faults = faults;
+    MemoryNetwork(Machine machine) {
+        faults = machine.faults;
+        scheduler = machine.scheduler;
     }
 
     @Override
@@ -73,6 +75,7 @@ final class MemoryNetwork implements HttpTransport {
         if (fate == Faults.Fate.REFUSE) {
             throw new ConnectException("Connection refused");
         }
+        scheduler.wake(server.partName());
         MemoryExchange exchange = new MemoryExchange(verb, url, headers, body, fate == Faults.Fate.LOSE_ANSWER);
         if (fate != Faults.Fate.LOSE) {
             server.accept(exchange);

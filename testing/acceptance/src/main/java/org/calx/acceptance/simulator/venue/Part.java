@@ -105,12 +105,12 @@ final class Part implements Simulation, Executor {
 
     @Override
     public long skippedNs() {
-        return scheduler.skippedNs();
+        return scheduler.skippedNs(name);
     }
 
     @Override
     public void announceDue(long delayNs) {
-        scheduler.announceDue(delayNs);
+        scheduler.announceDue(name, delayNs);
     }
 
     @Override

@@ -3,15 +3,20 @@ package org.calx.acceptance.simulator.venue;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.operations.day.VenueTime;
@@ -47,7 +52,13 @@ final class Scheduler {
     private final BlockingQueue<Step> wokenFromOutside = new LinkedBlockingQueue<>();
     private final TreeSet<Timer> timers = new TreeSet<>();
     private final Set<String> escapes = new LinkedHashSet<>();
-    private final TreeSet<Long> announcedNs = new TreeSet<>();
+    private final Map<String, TreeSet<Long>> announcedNs = new HashMap<>();
+
+    /** The steps that wait for each sleeping part. */
+    private final Map<String, List<Step>> sleeping = new TreeMap<>();
+
+    private final Map<String, Long> sleptNs = new HashMap<>();
+    private long asleepSinceNs;
     private Thread running;
     private long nowNs = START_NS;
     private long skippedNs;
@@ -72,8 +83,32 @@ final class Scheduler {
         return nowNs() + epochOffsetNs;
     }
 
-    long skippedNs() {
-        return skippedNs;
+    /** Returns the time that has passed without a part: all skips, and its own sleep. */
+    long skippedNs(String part) {
+        return skippedNs + sleptNs.getOrDefault(part, 0L);
+    }
+
+    /** Runs none of these parts until each is woken, for which the time until then is one skip. */
+    void putToSleep(Set<String> parts) {
+        countSleep();
+        for (String part : parts) {
+            if (sleeping.putIfAbsent(part, new ArrayList<>()) == null && announcedNs.containsKey(part)) {
+                announcedNs.get(part).headSet(nowNs, true).clear();
+            }
+        }
+    }
+
+    void wake(String part) {
+        if (sleeping.containsKey(part)) {
+            countSleep();
+            ready.addAll(sleeping.remove(part));
+        }
+    }
+
+    private void countSleep() {
+        long spanNs = nowNs - skippedNs - asleepSinceNs;
+        sleeping.keySet().forEach(part -> sleptNs.merge(part, spanNs, Long::sum));
+        asleepSinceNs += spanNs;
     }
 
     boolean isIdle() {
@@ -105,19 +140,26 @@ final class Scheduler {
         return () -> timers.remove(timer);
     }
 
-    void announceDue(long delayNs) {
-        announcedNs.add(nowNs + Math.min(delayNs, MAX_DELAY_NS));
+    void announceDue(String part, long delayNs) {
+        announcedNs.computeIfAbsent(part, _ -> new TreeSet<>()).add(nowNs + Math.min(delayNs, MAX_DELAY_NS));
     }
 
-    /** The time until the first work that a part has announced since the last skip. */
-    long untilDueNs() {
-        Long dueNs = announcedNs.higher(nowNs);
-        return dueNs == null ? Long.MAX_VALUE : dueNs - nowNs;
+    /** Returns the time until the first work that one of some parts has announced since its last skip; 0 if it has slept past that. */
+    long untilDueNs(Predicate<String> parts) {
+        return announcedNs.entrySet().stream()
+                .filter(each -> parts.test(each.getKey()))
+                .map(each -> sleeping.containsKey(each.getKey())
+                        ? each.getValue().ceiling(0L)
+                        : each.getValue().higher(nowNs))
+                .filter(Objects::nonNull)
+                .mapToLong(dueNs -> Math.max(0, dueNs - nowNs))
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** Moves the clocks without running anything, so a periodic timer fires once for the whole span. */
     void skip(long spanNs) {
-        announcedNs.clear();
+        announcedNs.keySet().retainAll(sleeping.keySet());
+
         nowNs += spanNs;
         skippedNs += spanNs;
     }
@@ -152,6 +194,10 @@ final class Scheduler {
 
     private void run(Step step) {
         if (!step.part.isAlive()) {
+            return;
+        }
+        if (sleeping.containsKey(step.part.name())) {
+            sleeping.get(step.part.name()).add(step);
             return;
         }
         Thread thread = VirtualThreads.threadOf(step.continuation);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -106,7 +107,7 @@ public final class SimulatedVenue implements AutoCloseable {
         }
         machine = new Machine(seed, start, folder.path());
         scheduler = machine.scheduler;
-        MemoryNetwork network = new MemoryNetwork(machine.faults);
+        MemoryNetwork network = new MemoryNetwork(machine);
         node = new SimulatedNode(machine, digest);
         skips = new Skips(scheduler, node, network);
         parts = new Parts(machine, node);
@@ -305,6 +306,11 @@ public final class SimulatedVenue implements AutoCloseable {
         skips.setStrideNs(stride.toNanos());
     }
 
+    /** Lets these parts sleep through the stops that only alarms or other parts ask for. Those stops are also shorter. */
+    public void setSleepers(Set<String> names) {
+        skips.setSleepers(names);
+    }
+
     /** Adds a limit to each skip: the Unix second that the alarm returns just before it. A past one delays the skip. */
     public void addAlarm(LongSupplier alarm) {
         skips.addAlarm(alarm);
@@ -373,6 +379,7 @@ public final class SimulatedVenue implements AutoCloseable {
     @Override
     public void close() {
         parts.close();
+
         copies.closeStores();
         commands.forEach(Part::crash);
         customers.crash();

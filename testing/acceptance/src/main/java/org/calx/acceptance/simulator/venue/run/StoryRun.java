@@ -35,6 +35,15 @@ final class StoryRun {
     /** Lets the records learn what the last payments were for. */
     private static final Duration REST = Duration.ofSeconds(2);
 
+    /** Files in memory cost far less than those on a disk. */
+    private static final Path MEMORY = Path.of("/dev/shm");
+
+    private static final long MIN_MEMORY_BYTES = 4L << 30;
+    private static final Duration SMALL_STRIDE = Duration.ofHours(12);
+
+    /** Most stops are for a lease. These parts serve it, or keep a connection alive. */
+    private static final String WAKEFUL_PARTS = "node-.*|gateway.*|service-grid|.*maker.*";
+
     private final World world;
     private final Map<String, Action> actions;
     private final TreeMap<Instant, List<Step>> rounds;
@@ -49,7 +58,9 @@ final class StoryRun {
     static String play(Story story, Journal journal, Predicate<Instant> stops) {
         Path scratch;
         try {
-            scratch = Files.createTempDirectory("calx-story");
+            scratch = MEMORY.toFile().getUsableSpace() > MIN_MEMORY_BYTES && Files.isWritable(MEMORY)
+                    ? Files.createTempDirectory(MEMORY, "calx-story")
+                    : Files.createTempDirectory("calx-story");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -57,6 +68,12 @@ final class StoryRun {
         List<Area> areas = Areas.create(setup.isSmall());
         areas.forEach(area -> area.configure(setup));
         try (SimulatedVenue venue = setup.create()) {
+            venue.setSleepers(venue.parts().ofVenue().stream()
+                    .filter(part -> !part.matches(WAKEFUL_PARTS))
+                    .collect(Collectors.toSet()));
+            if (setup.isSmall()) {
+                venue.setStride(SMALL_STRIDE);
+            }
             new StoryRun(story, new World(setup, venue, journal, areas)).play(stops);
             venue.escapes().forEach(journal::onError);
             return venue.digest();
