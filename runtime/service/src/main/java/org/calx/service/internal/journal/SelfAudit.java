@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Environment;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.recovery.Auditor;
 import org.calx.service.internal.recovery.DealHooks;
@@ -32,6 +33,13 @@ public final class SelfAudit implements Auditor {
     private static final int CHECKS_PER_SLICE = 32;
     private static final long SLICE_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long ROUND_PAUSE_NS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Lets a simulation find the services whose whole audit it runs. */
+    @FunctionalInterface
+    public interface Observer {
+        /** Takes the runtime of a service that starts, on that service's thread. */
+        void onDeclared(ServiceRuntime runtime);
+    }
 
     private final ServiceRuntime runtime;
     private final Recovery recovery;
@@ -56,6 +64,7 @@ public final class SelfAudit implements Auditor {
     public static void declare(ServiceRuntime runtime, ServiceApi api, Deals deals) {
         SelfAudit audit = new SelfAudit(runtime, deals);
         audit.recovery.useAuditor(audit);
+        Environment.transport(Observer.class).ifPresent(observer -> observer.onDeclared(runtime));
         audit.recovery.compareBy(audit::recheckItems);
         audit.recovery.onDecision(Recovery.AUDIT, audit::decideDeal);
         audit.recovery.onDecision(HoldCheck.KIND, audit::decideAccount);

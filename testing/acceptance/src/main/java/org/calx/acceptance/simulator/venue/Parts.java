@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.logging.Handler;
 import java.util.logging.Level;
@@ -16,6 +17,8 @@ import java.util.logging.SimpleFormatter;
 import java.util.stream.Stream;
 import org.calx.app.InProcess;
 import org.calx.app.Main;
+import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.journal.SelfAudit;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.venue.Deployment;
 import org.calx.venue.VenueProcess;
@@ -30,6 +33,7 @@ public final class Parts {
         private IntSupplier program;
         private Duration minWait;
         private Part life;
+        private ServiceRuntime audited;
     }
 
     private final Machine machine;
@@ -44,6 +48,9 @@ public final class Parts {
         this.machine = machine;
         this.node = node;
         Logger.getLogger("").addHandler(warnings);
+        addTransport(
+                SelfAudit.Observer.class,
+                runtime -> slot(VirtualThreads.currentPart().name()).audited = runtime);
     }
 
     /** All names, of running parts and others. */
@@ -85,6 +92,11 @@ public final class Parts {
         return slot(name).life != null && slot(name).life.isAlive();
     }
 
+    /** Returns the runtime of a part that works and audits itself. */
+    public Optional<ServiceRuntime> auditedRuntime(String name) {
+        return Optional.ofNullable(slot(name).audited).filter(runtime -> isRunning(name) && runtime.isWorking());
+    }
+
     /** Kills a part at once. Its files and committed transactions stay. */
     public void crash(String name) {
         slot(name).life.crash();
@@ -109,6 +121,7 @@ public final class Parts {
         Slot slot = slot(name);
         Part life = new Part(name, machine);
         slot.life = life;
+        slot.audited = null;
         life.setMinWaitNs(slot.minWait.toNanos());
         life.start(() -> {
             int code = InProcess.start(name, slot.log, slot.log, slot.program)

@@ -46,7 +46,7 @@ final class Skips {
     }
 
     void advanceTo(long endNs) {
-        runUntilQuiet(QUIET_NS, QUIET_NS);
+        runUntilQuiet(quietNs(), quietNs());
         boolean isBrief = false;
         while (isBrief || scheduler.epochNs() < endNs) {
             long nowNs = scheduler.epochNs();
@@ -62,9 +62,13 @@ final class Skips {
             } else {
                 sleepers.forEach(scheduler::wake);
                 scheduler.skip(spanNs);
-                runUntilQuiet(QUIET_NS, QUIET_NS);
+                runUntilQuiet(quietNs(), quietNs());
             }
         }
+    }
+
+    private long quietNs() {
+        return sleepers.isEmpty() ? QUIET_NS : BRIEF_STOP_NS;
     }
 
     private void stopBriefly(long afterNs) {

@@ -50,8 +50,9 @@ public final class FaultsArea implements Area {
         ItemOperator operator = new ItemOperator(world);
         losses = new DataLoss(world, repairs, operator);
         answers = new FinalAnswers(world);
+        AuditCheck audit = new AuditCheck(world);
         // Only the records show whether an order was executed late.
-        return world.setup().isSmall() ? List.of(operator, status) : List.of(answers, operator, status);
+        return world.setup().isSmall() ? List.of(audit, operator, status) : List.of(answers, audit, operator, status);
     }
 
     @Override

@@ -220,7 +220,9 @@ final class FinalAnswers implements Check {
             return rows.filter(row -> row.get("amount").decimalValue().compareTo(cents) == 0);
         }
         return rows.filter(row -> Stream.of("amount", "price")
-                .allMatch(field ->
-                        row.path(field).asDouble(0) == params.path(field).asDouble(0)));
+                .allMatch(field -> row.path(field)
+                                .asDecimal(BigDecimal.ZERO)
+                                .compareTo(params.path(field).asDecimal(BigDecimal.ZERO))
+                        == 0));
     }
 }

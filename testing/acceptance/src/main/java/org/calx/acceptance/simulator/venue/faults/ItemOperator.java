@@ -1,6 +1,5 @@
 package org.calx.acceptance.simulator.venue.faults;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -8,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Rows;
 import org.calx.acceptance.simulator.venue.story.Turn;
@@ -17,8 +17,6 @@ import tools.jackson.databind.JsonNode;
 
 /** The operator's work with {@code calx recover}. Open items must fail {@code calx status}, and each must come to an end. */
 final class ItemOperator implements Check {
-    /** Lets services repeat their timed payments. */
-    private static final Duration REPEATS = Duration.ofMinutes(3);
 
     private static final int MAX_OPEN_DAYS = 3;
 
@@ -42,7 +40,7 @@ final class ItemOperator implements Check {
                 .forEach(item -> recover("--reverse", name(item)));
         if (!items.isEmpty()) {
             decideAll();
-            world.venue().runFor(REPEATS);
+            Repairs.awaitRetries(world);
             decideAll();
         }
         list().stream().filter(Rows.where("kind", "bank", "access", "audit")).forEach(this::dismiss);
@@ -72,7 +70,7 @@ final class ItemOperator implements Check {
         }
         decideAll();
         if (world.isLastEvening()) {
-            world.venue().runFor(REPEATS);
+            Repairs.awaitRetries(world);
         }
         List<JsonNode> items = list();
         unfreezeLeavers(items);
@@ -82,9 +80,9 @@ final class ItemOperator implements Check {
                 .forEach(this::dismiss);
         if (world.isLastEvening()) {
             // A dismissed item may open again, and a rejected payment waits for its next attempt.
-            world.venue().runFor(REPEATS);
+            Repairs.awaitRetries(world);
             decideAll();
-            world.venue().runFor(REPEATS);
+            Repairs.awaitRetries(world);
         }
     }
 
@@ -105,6 +103,11 @@ final class ItemOperator implements Check {
                 .valueStream()
                 .toList();
         world.incidents().exceptions().update(Stream.concat(items.stream(), dismissed.stream()));
+        // Booking such an item would hide what the service's audit has found between two rounds.
+        items.stream()
+                .filter(Rows.where("kind", "audit", "held_cash"))
+                .filter(item -> JournalFeed.SERVICES.stream().anyMatch(name(item)::startsWith))
+                .forEach(item -> world.violate(Promise.MONEY_IS_EXPLAINED, "audit-item", item.toString()));
         return items;
     }
 

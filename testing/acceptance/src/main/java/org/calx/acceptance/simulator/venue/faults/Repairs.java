@@ -14,6 +14,7 @@ import org.calx.acceptance.simulator.venue.story.World;
 /** The operator, who ends each fault and starts what is down. Faults of different kinds can overlap. */
 final class Repairs {
     private static final Duration MIN_FAULT = Duration.ofMinutes(2);
+    private static final int RETRY_MINUTES = 3;
 
     private final World world;
     private final StatusCheck status;
@@ -23,6 +24,13 @@ final class Repairs {
     Repairs(World world, StatusCheck status) {
         this.world = world;
         this.status = status;
+    }
+
+    /** Lets the services repeat their timed and their rejected payments. */
+    static void awaitRetries(World world) {
+        for (int minute = 0; minute < RETRY_MINUTES; minute++) {
+            world.venue().advanceTo(world.now().plus(Duration.ofMinutes(1)));
+        }
     }
 
     /** A duration, cut so that it ends before the story's last evening does. */

@@ -1,22 +1,36 @@
 package org.calx.acceptance.simulator.venue.faults;
 
+import java.math.BigDecimal;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.Parts;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Violation;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.service.Problem;
 import org.calx.service.method.ApiJson;
+import org.calx.service.supervisor.AdminClient;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueProcess;
 import tools.jackson.databind.JsonNode;
 
 /** {@code calx status} fails when something is wrong, and passes once all is repaired. No part fails without a fault. */
 final class StatusCheck implements Check {
-    /** Prices go on moving, so a margin change or a default may always await the command that its line names. */
-    private static final Pattern DECISION = Pattern.compile("calx clearing (risk|default) ");
+    /** Prices go on moving, so these parts may always await a decision on a margin change or a liquidation. */
+    private static final Set<String> FOLLOWING_PRICES = Set.of("service-risk", "days-0");
+
+    /** Covers a debtor's margin and other creditors too, who may come first. */
+    private static final BigDecimal AMPLE = BigDecimal.valueOf(1_000_000);
 
     private final World world;
     private final Parts parts;
@@ -88,15 +102,20 @@ final class StatusCheck implements Check {
 
     @Override
     public void atEnd() {
-        List<String> lines = problems();
-        if (new Debtors(world).pay(lines)) {
-            lines = problems();
+        if (problemKinds().values().stream().anyMatch(kinds -> kinds.contains(Problem.Kind.STUCK_PAYMENT))) {
+            world.note("a payment is stuck, so all customers pay in");
+            for (Customer customer : world.customers()) {
+                world.bank().deposit(customer, AMPLE);
+                JournalFeed.SERVICES.forEach(service -> customer.allow(service, AMPLE));
+            }
+            Repairs.awaitRetries(world);
         }
-        lines.forEach(line -> world.violate(
-                Promise.WAY_OUT,
-                "does-not-settle",
-                "days after the last fault, calx status says: " + line,
-                line.split(":")[0]));
+        problems()
+                .forEach(line -> world.violate(
+                        Promise.WAY_OUT,
+                        "does-not-settle",
+                        "days after the last fault, calx status says: " + line,
+                        line.split(":")[0]));
     }
 
     private List<String> problems() {
@@ -108,6 +127,28 @@ final class StatusCheck implements Check {
         Stream<String> lines = problems.isEmpty()
                 ? Stream.of(status.out())
                 : problems.valueStream().map(JsonNode::asString);
-        return lines.filter(line -> !DECISION.matcher(line).find()).toList();
+        Map<String, Set<Problem.Kind>> kinds = problemKinds();
+        List<String> deciding = FOLLOWING_PRICES.stream()
+                .filter(part -> Set.of(Problem.Kind.DECISION_NEEDED).equals(kinds.get(part)))
+                .toList();
+        return lines.filter(line -> !deciding.contains(line.split(":")[0])).toList();
+    }
+
+    /** Returns the kinds of each part's open problems. */
+    private Map<String, Set<Problem.Kind>> problemKinds() {
+        Map<String, Set<Problem.Kind>> kinds = new TreeMap<>();
+        for (VenueProcess process :
+                VenueProcess.all(new VenueFolder(world.venue().folder()))) {
+            world.venue()
+                    .run(() -> AdminClient.status(process.admin()))
+                    .ifPresent(status -> kinds.put(
+                            process.name(),
+                            status.path("openProblems")
+                                    .valueStream()
+                                    .map(problem -> Problem.Kind.valueOf(
+                                            problem.get("kind").asString().toUpperCase(Locale.ROOT)))
+                                    .collect(Collectors.toSet())));
+        }
+        return kinds;
     }
 }

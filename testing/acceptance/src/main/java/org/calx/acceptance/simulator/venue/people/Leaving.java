@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
 /** Customers who leave, as all try to at the end. One who has nothing but cash gets it, and can close the account. */
 record Leaving(World world, People people, Officers officers, AuthorityCheck authority) implements Check {
     private static final int MIN_STAYING = 3;
-    private static final String POOLED = "repayments that pool";
+
     private static final Duration NEXT_ATTEMPT = Duration.ofDays(2);
     private static final Duration LAST_REPORTS = Duration.ofSeconds(70);
 
@@ -72,30 +72,19 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
         Person admin = people.admin(turn);
 
         JsonNode open = admin.session().read("private/identity.get_closing", "").get("obligations");
-        if (open.toString().contains(POOLED)) {
-            // The last title may have been retired a moment ago.
-            world.venue().runFor(LAST_REPORTS);
-            open = admin.session().read("private/identity.get_closing", "").get("obligations");
-        }
         world.note(customer + " wants to close, and has " + open);
-        List<String> left = open.valueStream()
-                .filter(where("kind", "withdrawal").negate())
-                .filter(where("kind", "cash")
-                        .and(each -> !each.get("detail").asString().startsWith("-"))
-                        .negate())
-                .map(each -> where("kind", "held_cash").test(each)
-                        ? " held"
-                        : each.get("detail").asString())
+        List<JsonNode> left = open.valueStream()
+                .filter(where("kind", "withdrawal", "cash").negate())
                 .toList();
         if (!left.isEmpty()
-                && left.stream().allMatch(detail -> detail.endsWith(" held") || detail.startsWith(POOLED))
+                && left.stream().allMatch(where("kind", "held_cash"))
                 && turn.read("private/finance.get_holdings", "").isEmpty()) {
             world.violate(Promise.WAY_OUT, "held-without-deal", customer + " has no deal left, but " + open);
         }
         JsonNode summary = customer.summary();
         // What closed positions have gained or lost becomes cash at the next settlement.
         if (!left.isEmpty()
-                || summary.get("balance").decimalValue().signum() < 0
+                || isOverdrawn(customer)
                 || summary.get("session_upl").decimalValue().signum() != 0) {
             return;
         }
@@ -112,6 +101,14 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
                     customer + " owes nothing and has withdrawn all, but: "
                             + closing.error().getMessage());
         }
+    }
+
+    private static boolean isOverdrawn(Customer customer) {
+        return customer.api()
+                .read("private/get_account_summaries", "")
+                .get("summaries")
+                .valueStream()
+                .anyMatch(summary -> summary.get("balance").decimalValue().signum() < 0);
     }
 
     private void withdrawAll(Customer customer) {

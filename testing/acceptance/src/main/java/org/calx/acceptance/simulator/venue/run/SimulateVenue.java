@@ -35,6 +35,9 @@ import picocli.CommandLine.Option;
         usageHelpAutoWidth = true,
         description = "Run the whole venue from a seed, with simulated customers and faults, and check its promises.")
 public final class SimulateVenue implements Callable<Integer> {
+    private static final int WHOLE_DAYS = 10;
+    private static final int SMALL_DAYS = 4;
+    private static final double DENSE_PACE = 3;
     private static final int MAX_DAYS = 300;
     private static final int MAX_COUNT = 1_000_000;
     private static final double MIN_PACE = 0.01;
@@ -69,8 +72,11 @@ public final class SimulateVenue implements Callable<Integer> {
     @Option(names = Worker.OPTION, hidden = true)
     private boolean isWorker;
 
-    @Option(names = "--days", paramLabel = "N", description = "Days with steps in each story (default: 30).")
-    private int days = 30;
+    @Option(
+            names = "--days",
+            paramLabel = "N",
+            description = "Days with steps in each story (default: 10; 4 with --small).")
+    private Integer days;
 
     @Option(
             names = "--only",
@@ -90,8 +96,11 @@ public final class SimulateVenue implements Callable<Integer> {
     @Option(names = "--no-faults", description = "Omit all faults.")
     private boolean omitsFaults;
 
-    @Option(names = "--pace", paramLabel = "FACTOR", description = "Multiply the steps of a day (default: 1).")
-    private double pace = 1;
+    @Option(
+            names = "--pace",
+            paramLabel = "FACTOR",
+            description = "Multiply the steps of a day (default: 3; 1 with --days).")
+    private Double pace;
 
     @Option(
             names = "--china",
@@ -203,9 +212,9 @@ public final class SimulateVenue implements Callable<Integer> {
     private Story draw(long seed) {
         return Story.draw(
                 seed,
-                days,
+                Objects.requireNonNullElse(days, isSmall ? SMALL_DAYS : WHOLE_DAYS),
                 new Setup.Choices(isChina, hasMaker, firstDate, contracts, isSmall),
-                new Mix(only, without, !omitsFaults, pace));
+                new Mix(only, without, !omitsFaults, Objects.requireNonNullElse(pace, days == null ? DENSE_PACE : 1)));
     }
 
     private Story select(Story whole) {

@@ -39,7 +39,7 @@ final class StoryRun {
     private static final Path MEMORY = Path.of("/dev/shm");
 
     private static final long MIN_MEMORY_BYTES = 4L << 30;
-    private static final Duration SMALL_STRIDE = Duration.ofHours(12);
+    private static final Duration SMALL_STRIDE = Duration.ofDays(1);
 
     /** Most stops are for a lease. These parts serve it, or keep a connection alive. */
     private static final String WAKEFUL_PARTS = "node-.*|gateway.*|service-grid|.*maker.*";
@@ -120,7 +120,7 @@ final class StoryRun {
         }
         world.advanceTo(end);
         if (world.incidents().isHealthy()) {
-            world.venue().runFor(REST);
+            world.venue().runFor(world.setup().isSmall() ? Duration.ZERO : REST);
             check(Check::daily);
         }
     }
