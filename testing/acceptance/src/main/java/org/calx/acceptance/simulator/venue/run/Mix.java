@@ -16,7 +16,8 @@ import org.calx.acceptance.simulator.venue.story.Trait;
 /**
  * Which actions a story may have, and how many steps.
  *
- * @param only prefixes of actions' names, all of which take part; if it is empty, the seed draws the actions
+ * @param only prefixes of actions' names, all of which take part; if it is empty, the seed draws the actions. One that is named in full
+ *     happens at least once
  * @param without prefixes of actions that take no part
  * @param pace multiplies the number of steps
  */
@@ -46,9 +47,11 @@ record Mix(List<String> only, List<String> without, boolean hasFaults, double pa
                 continue;
             }
             double perDay = action.perDay() * pace * EMPHASES.get(random.nextInt(EMPHASES.size()));
-            for (double day = random.nextExponential() / perDay;
-                    day < setup.days();
-                    day += random.nextExponential() / perDay) {
+            double firstDay = random.nextExponential() / perDay;
+            if (only.contains(action.name()) && firstDay >= setup.days()) {
+                firstDay %= setup.days();
+            }
+            for (double day = firstDay; day < setup.days(); day += random.nextExponential() / perDay) {
                 // The last round gets half as many steps as each other one.
                 LocalTime round = LocalTime.parse(rounds.get(random.nextInt(2 * rounds.size() - 1) / 2));
                 Instant time =

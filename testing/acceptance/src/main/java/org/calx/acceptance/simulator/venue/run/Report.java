@@ -68,7 +68,6 @@ final class Report {
                 .computeIfAbsent(each, _ -> new TreeSet<>())
                 .add(outcome.seed()));
         out.println("seed " + outcome.seed() + " has ended with the digest " + outcome.digest());
-        out.println(ProcessHandle.current().info().totalCpuDuration()); // TMP
 
         outcome.errors().forEach(error -> out.println("  error: " + error));
         outcome.broken().forEach(violation -> out.println("  broken: " + violation));

@@ -209,6 +209,12 @@ public final class SimulateVenue implements Callable<Integer> {
         }
     }
 
+    /** Returns the first story that these options of the command describe. */
+    static Story storyOf(String... options) {
+        SimulateVenue command = CommandLine.populateCommand(new SimulateVenue(), options);
+        return command.draw(command.firstSeed);
+    }
+
     private Story draw(long seed) {
         return Story.draw(
                 seed,

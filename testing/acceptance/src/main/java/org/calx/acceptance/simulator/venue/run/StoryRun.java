@@ -54,7 +54,7 @@ final class StoryRun {
         rounds = story.steps().stream().collect(Collectors.groupingBy(Step::time, TreeMap::new, Collectors.toList()));
     }
 
-    /** Plays until the end, or until an evening's time passes a test. Returns the venue's digest. */
+    /** Plays until the end, or until the time after a round or an evening passes a test. Returns the venue's digest. */
     static String play(Story story, Journal journal, Predicate<Instant> stops) {
         Path scratch;
         try {
@@ -99,7 +99,7 @@ final class StoryRun {
                 world.note("-- the last step is over, and everything must settle");
                 world.areas().forEach(area -> world.guard("winding down", () -> area.windDown(world)));
             }
-            playDay(day);
+            playDay(day, stops);
             if (stops.test(world.now())) {
                 return;
             }
@@ -109,13 +109,16 @@ final class StoryRun {
         world.entries().finish();
     }
 
-    private void playDay(int day) {
+    private void playDay(int day, Predicate<Instant> stops) {
         Instant end = world.setup().endOfDay(day);
         while (!rounds.isEmpty() && rounds.firstKey().isBefore(end)) {
             world.advanceTo(rounds.firstKey());
             rounds.pollFirstEntry().getValue().forEach(this::take);
             if (world.incidents().isHealthy()) {
                 check(Check::afterRound);
+            }
+            if (stops.test(world.now())) {
+                return;
             }
         }
         world.advanceTo(end);

@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.venue.story;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
 /** Which faults happened when. */
@@ -34,6 +35,7 @@ public final class Incidents {
     /** Records that a fault has been repaired. */
     public void end(Incident incident) {
         ends.put(incident, world.now());
+        world.tally().judged("repair-of-" + incident.kind().name().toLowerCase(Locale.ROOT));
         world.note("repaired: " + incident.kind() + " of " + incident.target());
         world.check(check -> check.afterRepair(incident));
     }

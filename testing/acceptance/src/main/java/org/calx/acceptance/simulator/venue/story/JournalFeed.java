@@ -112,6 +112,7 @@ public final class JournalFeed {
     private void judge(Case next) {
         AmountCheck check = amountChecks.get(next.check());
         if (check == null) {
+            world.tally().skipped(next.check());
             return;
         }
         try {
