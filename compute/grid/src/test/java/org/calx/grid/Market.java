@@ -335,6 +335,8 @@ final class Market implements AutoCloseable {
 
     @Override
     public void close() {
-        grid.close();
+        try (grid) {
+            assertThat(grid.audit()).as("differences that the audit finds").isEmpty();
+        }
     }
 }

@@ -29,6 +29,12 @@ public abstract class Document {
     /** Random, since a restored store can give its number out again. */
     public int stamp = Owners.LEGACY_STAMP;
 
+    /** The checksum of its row, as it was read or written. */
+    transient long rowChecksum;
+
+    /** The checksum of its fields at that time. It differs from the row's if an earlier release wrote that. */
+    transient long fieldsChecksum;
+
     /** Whether it is still needed in memory. */
     public boolean isOpen() {
         return true;

@@ -117,7 +117,8 @@ public final class Grid {
     /** The latest public events, newest first. They are not stored. */
     public final List<Activity> activity = new ArrayList<>();
 
-    private final List<Table<?>> tables = List.of(
+    /** All kinds of document. Internal: not a supported API. */
+    public final List<Table<?>> tables = List.of(
             accounts,
             clusters,
             nodes,
@@ -132,9 +133,11 @@ public final class Grid {
             tenders,
             contracts,
             instances);
+
     private final List<Runnable> loaders = new ArrayList<>();
     private final List<Runnable> finishers = new ArrayList<>();
     private final Set<Document> changed = new LinkedHashSet<>();
+    private final ChangeWatch watch = new ChangeWatch(tables, changed);
     private final GridClock clock;
     private Transaction transaction;
     private boolean mayHaveFreed;
@@ -203,13 +206,17 @@ public final class Grid {
                 transaction = current;
                 T result = work.get();
                 finishers.forEach(Runnable::run);
+||||||| base
+                watch.beforeCommit();
                 ownership.beforeCommit(changed);
                 changed.forEach(document -> tables.forEach(table -> table.save(document)));
                 return result;
             };
             return open == null ? runtime.transact(storing) : storing.apply(open);
         } catch (RuntimeException e) {
-            if (open == null && !changed.isEmpty() && !(e instanceof NotActiveException)) {
+            boolean hasChanges = !changed.isEmpty() || !watch.unmarkedChanges().isEmpty();
+            if (open == null && hasChanges && !(e instanceof NotActiveException)) {
+                watch.afterTransaction();
                 transaction = null;
                 changed.clear();
                 load();
@@ -218,6 +225,7 @@ public final class Grid {
         } finally {
             actor.set(0, 0);
             ownership.afterTransaction();
+            watch.afterTransaction();
             transaction = null;
             changed.clear();
         }
@@ -247,6 +255,15 @@ public final class Grid {
             }
         }
         return document;
+    }
+
+    /** Has the open transaction compare a document at its end, and returns whether it will. */
+    boolean watch(Table<?> table, Document document) {
+        return transaction != null && watch.onLookUp(table, document);
+    }
+
+    boolean isMarked(Document document) {
+        return changed.contains(document);
     }
 
     /** Reads everything that is open. Nodes get a full silence timeout from now, as nobody was listening. */

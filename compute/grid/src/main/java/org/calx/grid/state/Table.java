@@ -1,24 +1,33 @@
 package org.calx.grid.state;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.state.Owners;
 import org.calx.service.Requests;
+import org.calx.service.method.ApiJson;
 import org.calx.service.store.EntityTable;
+import tools.jackson.databind.JsonNode;
 
 /** The stored documents of one kind. */
 public final class Table<T extends Document> {
+    private static final System.Logger LOG = System.getLogger("org.calx.grid");
+
     private final Grid grid;
     private final String name;
     private final Class<T> type;
     private final Map<Long, T> open = new LinkedHashMap<>();
     private final EntityTable<T> stored;
     private long lastId;
+    private String lastUnmarkedChange;
 
     Table(Grid grid, String name, Class<T> type) {
         this.grid = grid;
@@ -32,7 +41,12 @@ public final class Table<T extends Document> {
 
     void load() {
         open.clear();
-        select("is_open = ? ORDER BY id", true).forEach(document -> open.put(document.id, document));
+        for (EntityTable.Row row : stored.rows(grid.sql(), "is_open = ? ORDER BY id", true)) {
+            T document = stored.parse(row);
+            document.rowChecksum = checksum(row.body());
+            document.fieldsChecksum = checksum(stored.body(document));
+            open.put(document.id, document);
+        }
         lastId = stored.nextId(grid.sql()) - 1;
     }
 
@@ -65,14 +79,23 @@ public final class Table<T extends Document> {
 
     /** An open document, or null. Needs no transaction. */
     public T get(long id) {
-        return open.get(id);
+        T document = open.get(id);
+        if (document != null) {
+            grid.watch(this, document);
+        }
+        return document;
     }
 
     /** A document, open or not. A closed one is read anew by each call. */
     public Optional<T> find(long id) {
-        return open.containsKey(id)
-                ? Optional.of(open.get(id))
-                : select("id = ?", id).stream().findFirst();
+        if (open.containsKey(id)) {
+            return Optional.of(get(id));
+        }
+        Optional<T> closed = findStored(id);
+        if (closed.isPresent() && grid.watch(this, closed.get())) {
+            closed.get().fieldsChecksum = checksum(stored.body(closed.get()));
+        }
+        return closed;
     }
 
     /** A document as the store has it, whatever is in memory. */
@@ -129,6 +152,77 @@ public final class Table<T extends Document> {
         return select("id > 0 ORDER BY id DESC LIMIT ?", count);
     }
 
+    /** Returns the name of its SQL table. Internal: not a supported API. */
+    public String name() {
+        return name;
+    }
+
+    /**
+     * Has an open document stored if it has changed unmarked, and returns whether its row is still as this process has left it. Call it before
+     * the transaction changes anything. Internal: not a supported API.
+     */
+    public boolean audit(long id) {
+        T document = open.get(id);
+        if (document == null) {
+            return true;
+        }
+        if (!grid.isMarked(document) && isUnsaved(document)) {
+            markLate(document);
+        }
+        return stored.rows(grid.sql(), "id = ? AND is_open", id).stream()
+                .anyMatch(row -> checksum(row.body()) == document.rowChecksum);
+    }
+
+    /** Has an open document stored again as it is in memory. Internal: not a supported API. */
+    public void overwrite(long id) {
+        Optional.ofNullable(open.get(id)).ifPresent(grid::changed);
+    }
+
+    /** Stores all open documents that have changed unmarked, in a transaction of its own. Internal: not a supported API. */
+    public void saveUnmarked() {
+        List<T> unsaved = open.values().stream().filter(this::isUnsaved).toList();
+        if (!unsaved.isEmpty()) {
+            grid.transact(() -> {
+                unsaved.forEach(this::markLate);
+                return null;
+            });
+        }
+    }
+
+    /** Describes the last change that was stored although nothing had marked it. Internal: not a supported API. */
+    public Optional<String> lastUnmarkedChange() {
+        return Optional.ofNullable(lastUnmarkedChange);
+    }
+
+    /** Returns whether a document has changed since it was read or written. Of a closed one's copies, a marked one counts alone. */
+    boolean isUnsaved(Document document) {
+        T own = type.cast(document);
+        return open.getOrDefault(own.id, own) == own && checksum(stored.body(own)) != own.fieldsChecksum;
+    }
+
+    /** Marks a document whose change nothing has marked, and logs the fields. */
+    void markLate(Document document) {
+        JsonNode before = ApiJson.MAPPER.valueToTree(findStored(document.id).orElse(null));
+        JsonNode after = ApiJson.MAPPER.valueToTree(document);
+        List<String> fields = Stream.concat(before.propertyNames().stream(), after.propertyNames().stream())
+                .distinct()
+                .filter(field -> !before.path(field).equals(after.path(field)))
+                .toList();
+        lastUnmarkedChange = name + " " + document.id + " was changed without being marked, in " + fields;
+        LOG.log(System.Logger.Level.WARNING, lastUnmarkedChange + "; it is stored now");
+        grid.changed(document);
+    }
+
+    /** Two different polynomials give 64 bits at almost no cost. */
+    private static long checksum(String json) {
+        byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+        CRC32 high = new CRC32();
+        CRC32C low = new CRC32C();
+        high.update(bytes);
+        low.update(bytes);
+        return high.getValue() << Integer.SIZE | low.getValue();
+    }
+
     private List<T> select(String condition, Object... arguments) {
         return stored.rows(grid.sql(), condition, arguments).stream()
                 .map(row -> open.containsKey(row.id()) ? open.get(row.id()) : stored.parse(row))
@@ -147,7 +241,10 @@ public final class Table<T extends Document> {
         if (!type.isInstance(document)) {
             return;
         }
-        stored.save(grid.sql(), type.cast(document));
+        String body = stored.body(type.cast(document));
+        stored.save(grid.sql(), type.cast(document), body);
+        document.rowChecksum = checksum(body);
+        document.fieldsChecksum = document.rowChecksum;
         if (!document.isOpen()) {
             open.remove(document.id);
         }

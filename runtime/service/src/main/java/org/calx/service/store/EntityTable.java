@@ -61,9 +61,14 @@ public final class EntityTable<T> {
 
     /** Inserts or replaces an entity. @return the entity */
     public T save(Transaction sql, T entity) {
+        return save(sql, entity, body(entity));
+    }
+
+    /** Inserts or replaces an entity whose {@link #body} the caller has already, and returns the entity. */
+    public T save(Transaction sql, T entity, String body) {
         Map<String, Object> values = new LinkedHashMap<>();
         columns.forEach((column, value) -> values.put(column, value.apply(entity)));
-        values.put("body", body(entity));
+        values.put("body", body);
         String changes = values.keySet().stream()
                 .map(column -> column + " = excluded." + column)
                 .collect(Collectors.joining(", "));

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -60,6 +61,7 @@ public final class HostedService implements AutoCloseable {
     private DiskSpace disk = DiskSpace.REAL;
     private boolean queuesCalls;
     private long nowNs;
+    private boolean isRunning;
 
     /** Starts nothing yet. @param configFile is read at each start, and the store lies beside it unless it names one */
     public HostedService(InProcessExchange exchange, ServiceProvider provider, int senderId, Path configFile) {
@@ -136,6 +138,7 @@ public final class HostedService implements AutoCloseable {
         service = factory == null ? provider.create(runtime, api, config) : factory.apply(runtime, api);
         ServiceHost.start(provider, service, runtime, api, store, config);
         api.declaration().methods().forEach(method -> methods.put(method.name(), method));
+        isRunning = true;
         return this;
     }
 
@@ -188,8 +191,14 @@ public final class HostedService implements AutoCloseable {
         }
     }
 
+    /** Audits all of its journals at once, and returns the differences. A process that does not work has none. */
+    public List<String> audit() {
+        return isRunning && runtime.isWorking() ? runtime.recovery().auditAll() : List.of();
+    }
+
     @Override
     public void close() {
+        isRunning = false;
         CloseHelper.close(store);
     }
 

@@ -295,6 +295,7 @@ public abstract class ServiceConformance {
     protected final void assertFinished() {
         venue.work();
         assertOutcome();
+        assertThat(venue.hosted.audit()).isEmpty();
         assertThat(Stream.of(CUSTOMER, COUNTERPARTY, STRANGER, payerId()).map(venue::heldMicros))
                 .containsOnly(0L);
         assertThat(venue.outbox()).isEmpty();

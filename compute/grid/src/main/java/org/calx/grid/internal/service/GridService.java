@@ -70,6 +70,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.JobSecrets;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Table;
 import org.calx.service.Erasure;
 import org.calx.service.Outage;
 import org.calx.service.Problem;
@@ -368,6 +369,7 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
     public void close() {
         endpoints.relay().close();
         cardDesk.close();
+        grid.tables.forEach(Table::saveUnmarked);
     }
 
     @Override
