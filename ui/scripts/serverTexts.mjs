@@ -8,7 +8,7 @@ const CATALOGUE = join(ROOT, 'ui/src/i18n/server');
 
 /** Each module's errors count. In the files that match, every sentence does: they write notes, states and obstacles. */
 const MODULES = {
-  'runtime/service': /\/(CappedQuotes|BillingDetails|Obligations)\./,
+  'runtime/service': /\/(CappedQuotes|BillingDetails|Obligations|DealCheck|HoldCheck)\./,
   'runtime/support/src/main/java/org/calx/service/method': null,
   'common/model': /\/RejectReason\./,
   'exchange/gateway': /\/(Params|Terminal)\./,

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Ask, Badge, Button, Columns, List, Meter, ServerText, Stack, usePolled } from '../../kit';
+import { EntriesButton } from '../journal/EntriesButton';
 import { firstForm, formOf, windowOf, type WindowForm } from './bookForm';
 import type { BookTrade, BookWindow, Depth, LeaseOrder, Level, Side } from './bookTypes';
 import { regionCell } from './inRegion';
@@ -134,8 +135,8 @@ function OrdersPanel() {
       rowKey={(order) => order.order_id}
       empty={b.noOrders}
       rowActions={({ order_id, state }) =>
-        mayTrade &&
-        state === 'open' && <Ask small label={b.cancel} onSubmit={() => call('cancel_order', { order_id })} />
+        <><EntriesButton service="grid" kind="bid" number={order_id} />{mayTrade &&
+        state === 'open' && <Ask small label={b.cancel} onSubmit={() => call('cancel_order', { order_id })} />}</>
       }
       columns={[
         { key: 'side', head: b.side, start: true, cell: (row) => `${b[row.side]} ${row.model}` },

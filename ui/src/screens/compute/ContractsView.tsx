@@ -1,4 +1,5 @@
 import { Ask, Badge, Button, Dialog, List, ServerText, Time, usePolled } from '../../kit';
+import { EntriesButton } from '../journal/EntriesButton';
 import css from './contracts.module.css';
 import { useContractTexts } from './contractTexts';
 import type { Contract } from './contractTypes';
@@ -131,7 +132,8 @@ function Actions({ contract }: { contract: Contract }) {
           </>
         )}
       </Dialog>
-      {mayTrade && contract.replacement && contract.replacement.tender_id === undefined && (
+      <EntriesButton service="grid" kind="contract" number={contract_id} />
+{mayTrade && contract.replacement && contract.replacement.tender_id === undefined && (
         <Ask
           small
           label={c.testDamages}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { Ask, Button, LinkCards, List, Loaded, Meter, Money, Page, Stats, usePolled, useServerText } from '../../kit';
+import { EntriesButton } from '../journal/EntriesButton';
 import { CommissionNote } from './CommissionNote';
 import { Disputes } from './Disputes';
 import { regionCell } from './inRegion';
@@ -18,7 +19,7 @@ export function FleetView({ currency }: Info) {
   const answer = usePolled<Fleet>('private/grid.get_fleet');
   const fleet = answer.value;
   const actions = mayProvide && !!fleet?.clusters.length && (
-    <Ask
+    <><EntriesButton service="grid" kind="bond" small={false} /><Ask
       label={t.setBond}
       description={t.bondNote}
       fields={[{ name: 'amount', label: `${t.bond} (${currency})`, number: 'amount', defaultValue: fleet.bond }]}
@@ -26,7 +27,7 @@ export function FleetView({ currency }: Info) {
         await allow(Number(amount));
         await call('set_bond', { amount: Number(amount) });
       }}
-    />
+    /></>
   );
   return (
     <Page {...t.pages.provide} actions={actions}>

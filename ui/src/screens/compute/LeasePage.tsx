@@ -18,6 +18,7 @@ import {
   Time,
   usePolled,
 } from '../../kit';
+import { EntriesButton } from '../journal/EntriesButton';
 import { GetCalx } from '../shared/GetCalx';
 import css from './compute.module.css';
 import { inRegion } from './inRegion';
@@ -98,7 +99,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
         </Stack>
         <Stack>
           {hasMachines(lease) && <Connect leaseId={leaseId} />}
-          <Panel title={l.details}>
+          <Panel title={l.details} actions={<EntriesButton service="grid" kind="lease" number={leaseId} />}>
             <Facts
               items={[
                 [l.start, <Time key="start" s={start_s} />],

@@ -16,6 +16,7 @@ import {
   usePolled,
   type Column,
 } from '../../kit';
+import { EntriesButton } from '../../screens/journal/EntriesButton';
 import { useExchange } from '../../services/context';
 import { useTranslated } from '../section';
 import { useVisitor } from '../useVisitor';
@@ -210,7 +211,7 @@ function Transfers() {
       answer={transfers}
       columns={columns}
       rowKey={(t) => t.transfer_id}
-      empty={texts.noTransfers}
+      empty={texts.noTransfers} rowActions={(t) => <EntriesButton service="bridge" kind="transfer" number={t.transfer_id} />}
     />
   );
 }

@@ -1,6 +1,6 @@
 import { usePolled } from '../../kit';
 import { ClaimsButton } from './Claims';
-import { byId, Listing, State } from './parts';
+import { byId, dealOf, Listing, State } from './parts';
 import type { Word } from './texts';
 import { field, useFinance, useMe } from './useFinance';
 
@@ -55,7 +55,7 @@ export function Receivables() {
       title="deliveryReceivables"
       empty="noReceivables"
       answer={usePolled<Receivable[]>('private/finance.get_receivables')}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('receivable')}
       actions={sell}
       columns={{
         id: byId,
@@ -137,7 +137,7 @@ export function Policies() {
       title="allPolicies"
       empty="noPolicies"
       answer={usePolled<Policy[]>('private/finance.get_policies')}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('policy')}
       actions={<RequestPolicy />}
       columns={{
         id: byId,

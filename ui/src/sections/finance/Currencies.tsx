@@ -1,5 +1,5 @@
 import { ServerText, usePolled } from '../../kit';
-import { byId, Listing, State } from './parts';
+import { byId, dealOf, Listing, State } from './parts';
 import type { Word } from './texts';
 import { field, useFinance } from './useFinance';
 
@@ -76,7 +76,7 @@ export function CurrencyQuotes() {
       title="currencyQuotes"
       empty="noCurrencyQuotes"
       answer={{ ...answer, value: answer.value?.filter(({ state }) => state !== 'done') }}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('currency_quote')}
       columns={{
         currency: (row) => row.currency,
         amount: (row) => (row.reason ? <ServerText text={row.reason} /> : money(row.amount)),
@@ -98,7 +98,7 @@ export function CurrencyDeals() {
       title="currencyDeals"
       empty="noCurrencyDeals"
       answer={usePolled<Deal[]>('private/finance.get_currency_deals')}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('currency_deal')}
       columns={{
         time: (row) => format.day(row.time_s * 1000),
         youGet: (row) => `${money(row.bought)} ${row.bought_currency}`,

@@ -12,6 +12,7 @@ import {
   Tiles,
   usePolled,
 } from '../../kit';
+import { EntriesButton } from '../../screens/journal/EntriesButton';
 import { useFixings } from '../markets/lines';
 import { useRoute } from '../useRoute';
 import { Listing } from './parts';
@@ -23,6 +24,7 @@ const NAV_DECIMALS = 4;
 const USUAL_AMOUNT = 10_000;
 
 interface Fund {
+id: number;
   symbol: string;
   product: string;
   leverage: number;
@@ -73,7 +75,7 @@ export function Funds() {
 }
 
 function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
-  const { t, format, percent, ask, send } = useFinance();
+  const { t, format, percent, ask, send, signedIn } = useFinance();
   const { symbol, history } = fund;
   const line = (key: 'nav' | 'benchmark') => history.map((day) => ({ x: Date.parse(day.date), y: day[key] }));
   const invest = ask(
@@ -101,7 +103,7 @@ function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
         )}
       </Panel>
       <Stack>
-        <Panel title={t.facts} actions={invest}>
+        <Panel title={t.facts} actions={<>{signedIn && <EntriesButton service="finance" kind="fund" number={fund.id} />}{invest}</>}>
           <Facts
             items={[
               [t.assets, <Money key="assets" value={fund.nav * fund.units} currency={currency} />],

@@ -2,7 +2,7 @@ import { usePolled } from '../../kit';
 import type { Lease } from '../../screens/compute/types';
 import { useVisitor } from '../useVisitor';
 import { ClaimsButton } from './Claims';
-import { byId, Listing, State } from './parts';
+import { byId, dealOf, Listing, State } from './parts';
 import type { Word } from './texts';
 import { field, useFinance, useMe } from './useFinance';
 
@@ -61,7 +61,7 @@ export function LeaseReceivables() {
       title="leaseReceivables"
       empty="noRent"
       answer={usePolled<LeaseReceivable[]>('private/finance.get_lease_receivables')}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('receivable')}
       actions={lease && ask('sellRent', { lease, face: field.amount() }, sell)}
       columns={{
         id: byId,
@@ -156,7 +156,7 @@ export function Swaps() {
       title="allSwaps"
       empty="noSwaps"
       answer={usePolled<Swap[]>('private/finance.get_swaps')}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('swap')}
       actions={
         <>
           {request('fixCost', 'buy')}

@@ -1,4 +1,5 @@
 import { Chart, Columns, Empty, Facts, Loaded, Money, Page, Panel, Stack, Stats, Time, usePolled } from '../../kit';
+import { EntriesButton } from '../../screens/journal/EntriesButton';
 import { Claims } from './Claims';
 import css from './finance.module.css';
 import { PledgedLeases } from './Leasing';
@@ -42,11 +43,11 @@ export function LoanPage({ id }: { id: number }) {
       lead={`${found.gpus} × ${terms.model}${found.simulated ? ` (${t.simulated})` : ''}`}
       back={back}
       actions={
-        found.borrower === me ? (
+        <><EntriesButton service="finance" kind="loan" number={id} small={false}/>{found.borrower === me ? (
           <BorrowerActions loan={found} payoff={payoff?.payoff} />
         ) : (
           <LenderActions loan={found} me={me} />
-        )
+        )}</>
       }
     >
       <Stats

@@ -3,7 +3,7 @@ import { Ask, Body, Columns, Money, Note, Panel, usePolled } from '../../kit';
 import { useRoute } from '../useRoute';
 import css from './finance.module.css';
 import type { Loan } from './loan';
-import { byId, Listing, State } from './parts';
+import { byId, dealOf, Listing, State } from './parts';
 import { UnitLoans } from './UnitLoans';
 import { Holdings, UnitMarket } from './Units';
 import { shareOf, useFinance, useMe } from './useFinance';
@@ -34,7 +34,7 @@ export function Pools() {
         title="allPools"
         empty="noPools"
         answer={pools}
-        rowKey={byId}
+        rowKey={byId} deal={dealOf('pool')}
         actions={<CreatePool />}
         columns={{
           pool: ({ id }) => <a href={`#finance/pools/${id}`}>{`${t.pool} ${id}`}</a>,

@@ -1,5 +1,5 @@
 import { Time } from '../../kit';
-import { byId, Listing, State } from './parts';
+import { byId, dealOf, Listing, State } from './parts';
 import type { Word } from './texts';
 import { useRowsOf } from './Units';
 import { field, useFinance, useMe } from './useFinance';
@@ -53,7 +53,7 @@ export function UnitLoans({ symbols }: { symbols: string[] }) {
       title="unitLoans"
       empty="noUnitLoans"
       answer={useRowsOf('get_unit_loans', symbols)}
-      rowKey={byId}
+      rowKey={byId} deal={dealOf('unit_loan')}
       rowActions={actions}
       columns={{
         id: byId,

@@ -1,5 +1,5 @@
 import { Columns, usePolled } from '../../kit';
-import { byId, Listing } from './parts';
+import { byId, dealOf, Listing } from './parts';
 import { field, shareOf, useFinance, useMe } from './useFinance';
 
 const PRICE_DECIMALS = 4;
@@ -102,7 +102,7 @@ export function UnitMarket({ symbols }: { symbols: string[] }) {
         title="offers"
         empty="noOffers"
         answer={useRowsOf('get_offers', symbols)}
-        rowKey={byId}
+        rowKey={byId} deal={dealOf('offer')}
         columns={columns}
         rowActions={({ id, seller, units: left, price }) =>
           seller === me
@@ -116,7 +116,7 @@ export function UnitMarket({ symbols }: { symbols: string[] }) {
         title="bids"
         empty="noBids"
         answer={useRowsOf('get_bids', symbols)}
-        rowKey={byId}
+        rowKey={byId} deal={dealOf('unit_bid')}
         columns={columns}
         actions={bid}
         rowActions={({ id, buyer, units: left }) =>

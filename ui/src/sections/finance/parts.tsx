@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { Badge, List, type Answer, type Tone } from '../../kit';
+import { EntriesButton } from '../../screens/journal/EntriesButton';
 import { useTranslated } from '../section';
 import { TEXTS, type Word } from './texts';
 
@@ -48,10 +49,12 @@ interface ListingProps<Row> {
   rowKey: (row: Row) => string | number;
   actions?: ReactNode;
   rowActions?: (row: Row) => ReactNode;
+/** The deal of a row, whose entries it opens. */
+deal?: (row: Row) => { kind: string; number: number };
 }
 
 /** A list whose texts are this section's words. */
-export function Listing<Row>({ title, empty, columns, ...rest }: ListingProps<Row>) {
+export function Listing<Row>({ title, empty, columns, deal, rowActions, ...rest }: ListingProps<Row>) {
   const t = useTranslated(TEXTS);
   const named = (Object.entries(columns) as [Word, (row: Row) => ReactNode][]).map(([key, cell], at) => ({
     key,
@@ -59,7 +62,11 @@ export function Listing<Row>({ title, empty, columns, ...rest }: ListingProps<Ro
     cell,
     start: at === 0 || WORDS.includes(key) || undefined,
   }));
-  return <List title={t[title]} empty={t[empty]} columns={named} {...rest} />;
+  const withEntries = deal && ((row: Row) => <><EntriesButton service="finance" {...deal(row)} />{rowActions?.(row)}</>);
+return <List title={t[title]} empty={t[empty]} columns={named} rowActions={withEntries ?? rowActions} {...rest} />;
 }
+
+/** For a listing whose rows are deals of one kind. */
+export const dealOf = (kind: string) => ({ id }: { id: number }) => ({ kind, number: id });
 
 export const byId = ({ id }: { id: number }) => id;
