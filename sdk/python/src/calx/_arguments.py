@@ -156,6 +156,7 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     listing = add("list", "list your latest leases and jobs, or show one lease, as JSON")
     listing("lease", type=int, nargs="?")
     listing("--leases-only", action="store_true", help="print a table of the leases")
+    listing("--entries", action="store_true", help="show the lease's journal")
     add("release", "end a lease and its jobs", "lease")
     disputes.add_options(add("dispute", "dispute usage that is not yet paid, or the fee of a release", "lease"))
     add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")

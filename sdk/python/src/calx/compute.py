@@ -194,6 +194,8 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             if options.delete:
                 client.send(grid.delete_volume(name=options.delete))
             return {"volumes": client.send(grid.get_volumes())}
+        case "list" if options.entries:
+            return {"entries": _entries(client, options.lease)}
         case _ if options.lease is not None:
             return client.send(grid.get_lease(lease_id=options.lease))
         case _:
@@ -203,6 +205,17 @@ def _result(client: Client, options: argparse.Namespace) -> object:
                 "instances": _if_known(client, grid.get_instances()) or [],
                 "costs": _if_known(client, grid.get_costs()),
             }
+
+
+def _entries(client: Client, lease_id: int | None) -> list[grid.DealEntry]:
+    if lease_id is None:
+        raise CalxError("--entries needs a lease's number")
+    page = client.send(grid.get_entries(kind="lease", number=lease_id))
+    entries = page["entries"]
+    while before_id := page.get("next_before_id"):
+        page = client.send(grid.get_entries(kind="lease", number=lease_id, before_id=before_id))
+        entries += page["entries"]
+    return entries
 
 
 def _storage(client: Client, deletes_uploads: bool) -> grid.StorageView:

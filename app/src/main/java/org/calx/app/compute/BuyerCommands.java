@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.journal.EntryListing;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.SetBudget;
 import org.calx.grid.api.Green.MatchEnergy;
@@ -18,6 +19,7 @@ import org.calx.grid.api.Tasks;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.service.Invoice;
+import org.calx.service.internal.journal.JournalApi;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -154,9 +156,21 @@ final class BuyerCommands {
         @Option(names = "--leases-only", description = "Leave out the tables of jobs and instances.")
         private boolean leasesOnly;
 
+        @Option(
+                names = "--entries",
+                description = "Show the lease's journal: each hold, payment and release of your money.")
+        private boolean entries;
+
         @Override
         void run() {
-            if (leasesOnly && lease == null) {
+            if (entries && lease == null) {
+                throw new UserError(ExitCode.USAGE, "--entries needs a lease's number");
+            }
+            if (entries) {
+                EntryListing listing = EntryListing.read("lease", lease, params -> rpc().call(
+                                "private/grid." + JournalApi.OWN, params, JournalApi.EntryPage.class));
+                terminal().result(listing, listing::table);
+            } else if (leasesOnly && lease == null) {
                 buyer().listLeases();
             } else {
                 buyer().list(Optional.ofNullable(lease));

@@ -11,7 +11,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.journal.EntryListing;
 import org.calx.app.operate.RecoveryDesk.Item;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
 import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
 import org.calx.service.internal.recovery.RecoveryApi.ItemState;
@@ -60,7 +62,8 @@ public final class RecoverCommand implements Callable<Integer> {
                 names = "--book",
                 paramLabel = "ITEM",
                 split = ",",
-                description = "Let what the witness remembers stand. `all` books every item that needs no account.")
+                description =
+                        "Let what the witness remembers stand. `all` books every item that needs no account, except the audit's frozen deals.")
         private List<String> book;
 
         @Option(
@@ -79,6 +82,12 @@ public final class RecoverCommand implements Callable<Integer> {
 
         @Option(names = "--closed", description = "List the closed items, with their decisions.")
         private boolean closed;
+
+        @Option(
+                names = "--entries",
+                paramLabel = "DEAL",
+                description = "Show the journal of a deal, such as grid/lease/5, with all legs.")
+        private String deal;
     }
 
     @Override
@@ -95,6 +104,11 @@ public final class RecoverCommand implements Callable<Integer> {
                 config == null ? VenueAccess.ofVenue(venue, VenueSender.OPERATOR) : VenueAccess.ofFile(config);
         try (VenueConnection connection = VenueConnection.open(access, Detail.LISTINGS)) {
             RecoveryDesk desk = new RecoveryDesk(venue, connection.operator());
+            if (action.deal != null) {
+                EntryListing listing = desk.entries(action.deal);
+                System.out.println(json ? ApiJson.MAPPER.writeValueAsString(listing) : listing.table());
+                return ExitCode.OK;
+            }
             List<Item> items = names.isEmpty() ? desk.list(action.closed) : decide(desk, names);
             String none = desk.failures().isEmpty() ? "there are no such items" : "no items so far";
             String text = items.isEmpty()
@@ -128,10 +142,11 @@ public final class RecoverCommand implements Callable<Integer> {
                 id -> new DecideItem(id, decision, Optional.ofNullable(accountId), Optional.ofNullable(reason)));
     }
 
-    /** What has no owner is deleted by a reversal, so that takes its name. */
+    /** What has no owner is deleted by a reversal, so that takes its name. So does a deal whose own record may be wrong. */
     private static boolean isAmongAll(OpenItemView item, ItemDecision decision) {
         boolean isToBook = item.book().isPresent() && item.state() != ItemState.REVERSING;
         return !item.needsAccount()
+                && !Recovery.AUDIT.equals(item.kind())
                 && (decision == ItemDecision.BOOK
                         ? isToBook
                         : !isToBook && item.reverse().isPresent());

@@ -14,10 +14,12 @@ import java.util.regex.Pattern;
 import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.journal.EntryListing;
 import org.calx.model.OperatorCommand;
 import org.calx.model.PublicKey;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ServiceProvider;
+import org.calx.service.internal.journal.JournalApi;
 import org.calx.service.internal.recovery.RecoveryApi;
 import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
 import org.calx.service.internal.recovery.RecoveryApi.ItemState;
@@ -39,6 +41,7 @@ final class RecoveryDesk {
             Set.of("RaiseAllowance", "BookLostPayout", "Deposit", "BookDeposit", "Withdraw", "SettleWithdrawal");
 
     private static final Pattern NAME = Pattern.compile("([a-z]+)-([1-9][0-9]{0,17})");
+    private static final Pattern DEAL = Pattern.compile("([a-z]+)/([a-z_]+)/([1-9][0-9]{0,17})");
     private static final int MAX_ROUNDS = 50;
 
     /** An item that stays the same for so many rounds waits for something else. */
@@ -95,6 +98,22 @@ final class RecoveryDesk {
                     "this venue is a copy, so agents, cards, chains and the ledger are compared only after calx venue go-live");
         }
         return items;
+    }
+
+    /** Returns the whole journal of a deal that is named by its service, kind and number. */
+    EntryListing entries(String deal) {
+        Matcher parts = DEAL.matcher(deal);
+        if (!parts.matches() || !services.containsKey(parts.group(1))) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "--entries takes a service of this venue, a kind and a number, such as grid/lease/5, not " + deal);
+        }
+        ServiceClient service = services.get(parts.group(1));
+        return EntryListing.read(
+                parts.group(2),
+                Long.parseLong(parts.group(3)),
+                params ->
+                        ApiJson.MAPPER.treeToValue(service.call(JournalApi.FULL, params), JournalApi.EntryPage.class));
     }
 
     /** Repeats each decision, and signs its steps, while that moves its item on. Returns the items as they then are. */

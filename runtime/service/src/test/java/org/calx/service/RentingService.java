@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.event.ExchangeEvent;
@@ -49,6 +50,7 @@ final class RentingService implements Service, ServiceProvider {
     static final int SELLER = 2;
     static final Payment.Subject LEASE = new Payment.Subject("LEASE", 7, 0);
 
+    static final int STEPS_PER_MINUTE = 1_200;
     private static final int SENDER = 9;
     private static final int GATEWAY = 10;
     private static final long STEP_NS = 50_000_000;
@@ -70,6 +72,12 @@ final class RentingService implements Service, ServiceProvider {
 
     /** What the next process keeps of the venue. */
     Detail detail = Detail.LISTINGS;
+
+    /** What each new process declares. */
+    Consumer<ServiceRuntime> onCreate = _ -> {};
+
+    /** Whether answers stay unread until the test takes them. */
+    boolean answersLater;
 
     private final ClockedVenue venue = new ClockedVenue(Instant.parse("2027-01-15T12:00:00Z"), TODAY);
     private ServiceRuntime runtime;
@@ -125,7 +133,9 @@ final class RentingService implements Service, ServiceProvider {
 
     @Override
     public void onResult(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
-        if (!EXCHANGE_TAG.equals(tag)) {
+        if (answersLater) {
+            payments().answerLater(sql, Long.parseLong(tag), result.reason());
+        } else if (!EXCHANGE_TAG.equals(tag)) {
             payments().answer(sql, Long.parseLong(tag), result.reason());
         }
         results.add(result.reason());
@@ -140,6 +150,7 @@ final class RentingService implements Service, ServiceProvider {
                 null,
                 Standby.Timing.of(Duration.ofMillis(150), Duration.ofMillis(450), false),
                 detail);
+        onCreate.accept(runtime);
         runtime.start(this, store);
         LostCommits.checkTimeline(this, store);
         results.clear();
@@ -232,8 +243,16 @@ final class RentingService implements Service, ServiceProvider {
         return runtime.problems();
     }
 
+    long storeChanges() {
+        return runtime.storeChanges();
+    }
+
     void run() {
-        for (int step = 0; step < STEPS; step++, nowNs += STEP_NS) {
+        run(STEPS);
+    }
+
+    void run(int steps) {
+        for (int step = 0; step < steps; step++, nowNs += STEP_NS) {
             runtime.doWork(nowNs);
             venue.steps();
         }

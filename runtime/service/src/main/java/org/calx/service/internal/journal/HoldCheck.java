@@ -40,7 +40,7 @@ record HoldCheck(Transaction sql, ServiceRuntime runtime, int accountId) {
 
     /** Returns whether the view of the exchange and the store have seen the same commands for this account. */
     boolean isComparable() {
-        return runtime.venue().lastSequence() >= sql.number("SELECT last_event FROM calx_cursor")
+        return runtime.venue().lastSequence() >= sql.number("SELECT MAX(posted_event) FROM calx_payment_link")
                 && !runtime.recovery().awaitsResult(sql, accountId);
     }
 

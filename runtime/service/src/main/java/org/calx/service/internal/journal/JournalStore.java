@@ -27,6 +27,8 @@ public record JournalStore(Transaction sql) {
         """;
 
     private static final String OF_DEAL = "deal_kind = ? AND deal_number = ?";
+    private static final String NEWEST = "id IN (SELECT entry FROM calx_deal_entry d WHERE " + OF_DEAL
+            + " AND entry < ? %s ORDER BY entry DESC LIMIT ?) ORDER BY id DESC";
 
     /** Returns whether the service has posted no entry yet. */
     public boolean isEmpty() {
@@ -47,6 +49,18 @@ public record JournalStore(Transaction sql) {
                 deal.number(),
                 afterId,
                 maxCount);
+    }
+
+    /** Returns a deal's entries before an id, newest first. */
+    List<PostedEntry> before(DealId deal, long beforeId, int maxCount) {
+        return select(NEWEST.formatted(""), deal.kind(), deal.number(), beforeId, maxCount);
+    }
+
+    /** Returns a deal's entries before an id that have a leg of either of two accounts, newest first. */
+    List<PostedEntry> before(DealId deal, int accountId, int proxyId, long beforeId, int maxCount) {
+        String hasLeg =
+                "AND EXISTS (SELECT 1 FROM calx_leg l WHERE l.entry = d.entry AND (? IN (from_account, to_account) OR ? IN (from_account, to_account)))";
+        return select(NEWEST.formatted(hasLeg), deal.kind(), deal.number(), beforeId, accountId, proxyId, maxCount);
     }
 
     /** Returns the micros in each pocket of a deal that is not empty. */

@@ -58,7 +58,7 @@ public final class SelfAudit implements Auditor {
     }
 
     /**
-     * Starts a service's audit, and adds the method that shows its journals. Call it when the service is created. The service's view must
+     * Starts a service's audit, and adds the methods that show its journals. Call it when the service is created. The service's view must
      * have the accounts, and its opening entries must be posted by the end of {@code onActive}.
      */
     public static void declare(ServiceRuntime runtime, ServiceApi api, Deals deals) {
@@ -68,6 +68,7 @@ public final class SelfAudit implements Auditor {
         audit.recovery.compareBy(audit::recheckItems);
         audit.recovery.onDecision(Recovery.AUDIT, audit::decideDeal);
         audit.recovery.onDecision(HoldCheck.KIND, audit::decideAccount);
+        new EntryDesk(audit.recovery, deals).declare(api);
     }
 
     @Override

@@ -1,0 +1,2 @@
+/** Prints the journal of a deal. */
+package org.calx.app.internal.journal;
