@@ -206,7 +206,6 @@ public final class Grid {
                 transaction = current;
                 T result = work.get();
                 finishers.forEach(Runnable::run);
-||||||| base
                 watch.beforeCommit();
                 ownership.beforeCommit(changed);
                 changed.forEach(document -> tables.forEach(table -> table.save(document)));
