@@ -2,6 +2,7 @@ package org.calx.grid;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,5 +26,13 @@ abstract class MarketTestBase {
     @AfterEach
     void close() {
         market.close();
+    }
+
+    void stopFor(long seconds) {
+        market.work();
+        market.grid.close();
+        market.nowS += seconds;
+        market.venue.pass(Duration.ofSeconds(seconds));
+        market.restart();
     }
 }

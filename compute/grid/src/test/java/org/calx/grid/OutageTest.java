@@ -6,7 +6,6 @@ import static org.calx.grid.Market.HOUR;
 import static org.calx.grid.Market.SELLER;
 
 import java.math.BigDecimal;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -28,14 +27,6 @@ class OutageTest extends ContractTestBase {
         market.grid.watchingGaps(() -> Instant.ofEpochSecond(market.nowS));
         market.restart();
         fix("2.50");
-    }
-
-    private void stopFor(long seconds) {
-        market.work();
-        market.grid.close();
-        market.nowS += seconds;
-        market.venue.pass(Duration.ofSeconds(seconds));
-        market.restart();
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.RejectReason;
+import org.calx.service.internal.tax.Gross;
 import org.calx.service.method.ApiException;
 import org.calx.support.Money;
 import org.calx.support.Rounding;
@@ -134,7 +135,7 @@ record Lots(Grid grid, GridJournal journal, Kind kind, ObjLongConsumer<Lease> on
         Posting posting = journal.begin(GridEntryType.GREEN_PURCHASE, lease)
                 .hold(purpose(), lease.accountId, price, hold.micros());
         owed.forEach((seller, micros) -> {
-            Sale.offBill(grid, lease, kind.name, grid.nowS()).add(lease.accountId, seller, micros, 0);
+            Sale.offBill(grid, lease, kind.name, grid.nowS()).add(lease.accountId, seller, new Gross(micros), 0);
             long taxMicros = new ProviderTax(grid).take(seller, 0, micros);
             Flow flow = new Flow(purpose(), lease.accountId, seller, Flow.Booking.NONE);
             posting.pay(flow, price, micros - taxMicros)

@@ -7,6 +7,7 @@ import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Statements;
 import org.calx.grid.internal.money.UsageMonths;
 import org.calx.grid.state.Grid;
+import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.TaxEntry;
 import org.calx.service.internal.tax.TaxEntry.Heading;
@@ -68,7 +69,7 @@ record EarlierCharges(Grid grid) {
                                     .query(
                                             "SELECT id, micros" + period,
                                             row -> new Object[] {
-                                                row.getLong(1), terms.taxIn(row.getLong(2)), terms.bps()
+                                                row.getLong(1), terms.taxMicros(new Gross(row.getLong(2))), terms.bps()
                                             },
                                             fromS,
                                             toS));

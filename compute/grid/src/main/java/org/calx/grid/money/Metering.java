@@ -78,7 +78,8 @@ public final class Metering {
             if (!leases.isEmpty()) {
                 new LostUsage(grid, cluster).listUnbilled(leases, interval);
             }
-            if (reasons.size() == leases.size()) {
+            boolean venuePays = settlement.journal.outageHours().onUsage(cluster, leases, interval);
+            if (reasons.size() == leases.size() && !venuePays) {
                 rejected.add(new Rejection(
                         "lease " + interval.leaseId(),
                         leases.isEmpty() ? "there is no such lease" : reasons.getFirst()));

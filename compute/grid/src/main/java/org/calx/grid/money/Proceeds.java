@@ -2,6 +2,7 @@ package org.calx.grid.money;
 
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.money.OutageHours;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.Posting.Part;
 import org.calx.grid.internal.money.ProviderTax;
@@ -10,9 +11,10 @@ import org.calx.grid.internal.state.Commission;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.ProtocolVersion;
+import org.calx.service.internal.tax.Gross;
 
 /** Adds a lease's sales to an entry, divided between the buyers of its rent, the seller, and the venue's commission and tax. */
-record Proceeds(Grid grid, Bills bills, Lease lease, Posting posting) {
+record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Posting posting) {
     /** Pays for usage, or claims a refund if it is negative. The payee pays the commission, and does not get it back with a refund. */
     void payUsage(Sale sale, Flow flow, Held from, long micros) {
         if (micros < 0) {
@@ -26,6 +28,7 @@ record Proceeds(Grid grid, Bills bills, Lease lease, Posting posting) {
         long taxMicros = book(sale, flow, micros, commissionMicros);
         long keptTaxMicros = Math.max(0, taxMicros);
         long returnedTaxMicros = Math.max(0, -taxMicros);
+        long outageMicros = outageHours.take(flow.payeeId(), commissionMicros - returnedTaxMicros);
         long ownMicros = micros - commissionMicros - keptTaxMicros;
         if (!isReturned || flow.payerId() == flow.payeeId()) {
             ownMicros = new SoldRents(grid, bills)
@@ -36,9 +39,15 @@ record Proceeds(Grid grid, Bills bills, Lease lease, Posting posting) {
                             (investor, part) -> posting.pay(flow, Part.SOLD_RENT, from, investor, part));
         }
         posting.pay(flow, from, ownMicros)
-                .pay(flow, Part.COMMISSION, from, Commission.PAYEE_ID, commissionMicros - returnedTaxMicros)
+                .pay(
+                        flow,
+                        Part.COMMISSION,
+                        from,
+                        Commission.PAYEE_ID,
+                        commissionMicros - returnedTaxMicros - outageMicros)
                 .pay(flow, Part.TAX, from, Commission.PAYEE_ID, keptTaxMicros)
-                .pay(flow, Part.RETURNED_TAX, from, flow.payeeId(), returnedTaxMicros);
+                .pay(flow, Part.RETURNED_TAX, from, flow.payeeId(), returnedTaxMicros)
+                .pay(flow, Part.OUTAGE, from, flow.payeeId(), outageMicros);
     }
 
     /** Pays a release fee, which has no commission. */
@@ -70,7 +79,7 @@ record Proceeds(Grid grid, Bills bills, Lease lease, Posting posting) {
             sale.addWithoutSupply(flow.payerId(), micros);
             return 0;
         }
-        sale.add(flow.payerId(), flow.payeeId(), micros, commissionMicros);
+        sale.add(flow.payerId(), flow.payeeId(), new Gross(micros), commissionMicros);
         return new ProviderTax(grid).take(flow.payeeId(), commissionMicros, micros - commissionMicros);
     }
 

@@ -12,6 +12,7 @@ import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
 import org.calx.grid.state.Grid;
+import org.calx.service.internal.tax.Gross;
 
 /** Counts the delivered hours of contracts at the index, and pays the difference between their instalments and the month's mean. */
 record RentAdjustments(Grid grid, ContractDamages damages) {
@@ -60,7 +61,7 @@ record RentAdjustments(Grid grid, ContractDamages damages) {
                 .billedAs(item);
         Flow flow = ContractDamages.flow(contract, PaymentCause.Purpose.CORRECTION, micros > 0);
         int providerId = contract.provider.accountId;
-        item.sale().add(contract.accountId, providerId, micros, 0);
+        item.sale().add(contract.accountId, providerId, new Gross(micros), 0);
         // Only held cash pays the venue. Any other tax is kept back from the provider's next rent.
         long taxMicros = new ProviderTax(grid).take(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
         damages.pay(posting, contract, flow, Posting.Part.TAX, Commission.PAYEE_ID, taxMicros);

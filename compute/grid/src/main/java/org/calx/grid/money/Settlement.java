@@ -119,7 +119,7 @@ public final class Settlement {
         Posting posting = journal.begin(isUsage ? GridEntryType.USAGE : GridEntryType.CORRECTION, lease)
                 .during(fromS, lease.settledS, unitS)
                 .billedAs(item);
-        Proceeds proceeds = new Proceeds(grid, bills, lease, posting);
+        Proceeds proceeds = new Proceeds(grid, bills, journal.outageHours(), lease, posting);
         // Each route is brought to its total, as far as the cash that is held for it goes.
         Shares.totalsMicros(lease).forEach((route, totalMicros) -> {
             Held from = pocket(lease, route);
@@ -248,7 +248,7 @@ public final class Settlement {
         Posting posting = journal.begin(GridEntryType.RELEASE_FEE, lease)
                 .during(fromS, toS, 0)
                 .billedAs(item);
-        Proceeds proceeds = new Proceeds(grid, bills, lease, posting);
+        Proceeds proceeds = new Proceeds(grid, bills, journal.outageHours(), lease, posting);
         totalsMicros.forEach((route, totalMicros) -> {
             Held from = pocket(lease, route);
             Sale sale = route.payer() == Shares.BUYER ? item.sale() : proceeds.cover(grid.nowS());
@@ -280,7 +280,7 @@ public final class Settlement {
         Posting posting = journal.begin(GridEntryType.FEE_REFUND, lease)
                 .during(lease.feeS, grid.nowS(), 0)
                 .billedAs(item);
-        new Proceeds(grid, bills, lease, posting)
+        new Proceeds(grid, bills, journal.outageHours(), lease, posting)
                 .refund(item.sale(), Flow.charge(Purpose.FEE, lease.accountId, lease.seller), lease.feeMicros);
         posting.post();
     }

@@ -35,6 +35,12 @@ public final class Account extends Document {
     /** Refunds that it owes and whose hold was rejected. */
     public long owedMicros;
 
+    /** What the venue owes it for hours that it delivered during outages. */
+    public long outageDueMicros;
+
+    /** When an operator must pay what is left of {@link #outageDueMicros}. */
+    public long outageDueS;
+
     /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
     public boolean hasContractClaims;
 

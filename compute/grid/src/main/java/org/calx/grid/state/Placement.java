@@ -25,6 +25,12 @@ public final class Placement {
     /** Energy is counted up to here, so that a repeated interval adds none. */
     public long energyS;
 
+    /** The end that its agent knew when it was cut short without notice; 0 if it was not. */
+    public long plannedToS;
+
+    /** The venue owes the hours after such a cut up to here, so that a repeated report adds none. */
+    public long compensatedS;
+
     public Timeline usage = new Timeline();
 
     /** The account's own hours that pay for it, which it neither books nor is billed for. They reach past its end if its lease renews. */
@@ -56,6 +62,9 @@ public final class Placement {
 
     /** Gives the node back from this time on, which may be in the future. */
     public void cut(long atS, long nowS) {
+        if (atS == nowS && covers(nowS)) {
+            plannedToS = toS;
+        }
         toS = Math.clamp(atS, fromS, toS);
         usage.set(toS, Long.MAX_VALUE, 0);
         if (node != null && toS <= Math.max(fromS, nowS)) {

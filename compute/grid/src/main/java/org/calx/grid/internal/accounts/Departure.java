@@ -50,6 +50,9 @@ public record Departure(Grid grid) {
         if (account != null && account.owedMicros > 0) {
             found.add("refunds to pay");
         }
+        if (account != null && account.outageDueMicros > 0) {
+            found.add("a payment in flight");
+        }
         return found;
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.CardCredit;
 import org.calx.grid.internal.state.CardCredit.Funding;
@@ -19,6 +20,9 @@ import org.calx.service.internal.journal.Pocket;
 
 /** Turns an entry's lines into legs, with the venue's card account in the place of a buyer who has paid by card. It books that card credit. */
 final class EntryLegs {
+    private static final Set<Posting.Part> NOT_COLLECTED =
+            Set.of(Posting.Part.TITLES, Posting.Part.SET_OFF, Posting.Part.OUTAGE);
+
     private final Posting posting;
     private final CardCredit credit;
     private final JournalStore store;
@@ -109,7 +113,7 @@ final class EntryLegs {
     private void addDebt(Posting.Transfer line) {
         int debtorId = line.flow().payerId();
         int creditorId = line.toAccountId();
-        if (debtorId == creditorId || line.part() == Posting.Part.TITLES || line.part() == Posting.Part.SET_OFF) {
+        if (debtorId == creditorId || NOT_COLLECTED.contains(line.part())) {
             add(line, Pocket.owed(debtorId), Pocket.owed(creditorId), line.micros());
             return;
         }
@@ -144,7 +148,8 @@ final class EntryLegs {
     private Leg add(Posting.Transfer line, Pocket from, Pocket to, long micros) {
         String word =
                 switch (line.part()) {
-                    case SOLD_RENT, TITLES, SET_OFF -> line.part().name().toLowerCase(Locale.ROOT);
+                    case SOLD_RENT, TITLES, SET_OFF, OUTAGE ->
+                        line.part().name().toLowerCase(Locale.ROOT);
                     default -> shownAs(line).word();
                 };
         Leg leg = new Leg(word, from, to, micros);
@@ -159,7 +164,7 @@ final class EntryLegs {
 
     private static Purpose shownAs(Posting.Transfer line) {
         return switch (line.part()) {
-            case COMMISSION -> Purpose.COMMISSION;
+            case COMMISSION, OUTAGE -> Purpose.COMMISSION;
             case TAX, RETURNED_TAX -> Purpose.TAX;
             default -> line.flow().purpose();
         };

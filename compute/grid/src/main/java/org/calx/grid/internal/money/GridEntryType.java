@@ -12,7 +12,8 @@ import java.util.Locale;
  * held and paid on at once passes through {@code transit}. For card money, the venue's card account stands in the buyer's place.
  *
  * <p>A sale is divided into legs from one pocket, in this order: {@code sold_rent} to each investor, the seller's part, and
- * {@code commission} and {@code tax} to the venue. A {@code tax} leg to the seller returns tax out of the commission.
+ * {@code commission} and {@code tax} to the venue. A {@code tax} leg to the seller returns tax out of the commission,
+ * and an {@code outage} leg pays the venue's debt from {@link #OUTAGE_USAGE} out of it.
  *
  * <p>A party to a contract pays from its security, then from its guarantors, and then by a debt with the purpose {@code titles}, which
  * the finance service collects. It owes the rest.

@@ -35,6 +35,7 @@ public final class GridJournal {
     private final Payments payments;
     private final Statements statements;
     private final LeaseMoney leases;
+    private final OutageHours outageHours;
     private final Queue<Posting> waiting = new ArrayDeque<>();
 
     /** The transaction of the waiting entries, which are dropped if it fails. */
@@ -50,6 +51,7 @@ public final class GridJournal {
         payments = new Payments(grid.runtime, grid.settings.currency(), grid::realS, Payments.Reference.SUBJECT);
         statements = new Statements(grid, budgets);
         leases = new LeaseMoney(grid, this);
+        outageHours = new OutageHours(grid, this);
         grid.beforeCommit(this::finish);
     }
 
@@ -66,6 +68,11 @@ public final class GridJournal {
     /** Returns what requests and divides the cash of leases. */
     public LeaseMoney leases() {
         return leases;
+    }
+
+    /** Returns the venue's debts for hours during its outages. */
+    public OutageHours outageHours() {
+        return outageHours;
     }
 
     /** Begins an entry of a document's deal. */

@@ -32,6 +32,8 @@ public final class Posting {
         TAX,
         /** Commission that stays with the payee, because the venue has kept back too much tax before. */
         RETURNED_TAX,
+        /** The venue's debt for hours during an outage, and commission that stays with the payee to pay that. */
+        OUTAGE,
         /** A debt that the finance service collects from the payer's titles. */
         TITLES,
         /** A debt that cancels one of the payee's. */

@@ -6,6 +6,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.internal.tax.BillingDetails;
 import org.calx.service.internal.tax.BillingRegister;
+import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.TaxEntry;
 import org.calx.service.internal.tax.TaxEntry.Heading;
@@ -80,9 +81,10 @@ public final class Sale {
     /**
      * Books a payment. {@link ProviderTax} then has what the venue must keep back of it.
      *
-     * @param micros negative for a refund, which takes the terms of what it refunds
+     * @param amount negative for a refund, which takes the terms of what it refunds
      */
-    public void add(int payer, int payee, long micros, long commissionMicros) {
+    public void add(int payer, int payee, Gross amount, long commissionMicros) {
+        long micros = amount.micros();
         if (payer == payee) {
             addWithoutSupply(payer, micros);
             return;
@@ -148,7 +150,7 @@ public final class Sale {
                 new Heading(payer, subject.series, grid.settings.currency(), supplierId, terms.sale, posting), micros);
         maxBps = Math.max(maxBps, terms.sale.bps());
         if (posting == Posting.SALE) {
-            long keptMicros = terms.sale.excessOver(terms.purchase, micros - commissionMicros);
+            long keptMicros = terms.sale.excessOver(terms.purchase, new Gross(micros - commissionMicros));
             enter(
                     new Heading(
                             payee, PaperSeries.SELFBILL, grid.settings.currency(), 0, terms.purchase, Posting.PURCHASE),

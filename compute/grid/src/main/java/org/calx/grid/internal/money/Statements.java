@@ -32,6 +32,7 @@ public final class Statements {
     public static final String RENT_OF_MONTH = "Rent for usage: ";
     public static final String COMMISSION_OF_MONTH = "Commission for usage: ";
     private static final String KEPT_TAX = "VAT kept back";
+    private static final String OUTAGE_HOURS = "Hours during an outage of the venue";
 
     private final Grid grid;
     private final ObjLongConsumer<Lease> budgets;
@@ -122,10 +123,11 @@ public final class Statements {
         switch (line.part()) {
             case SOLD_RENT -> shift(earned, flow.payeeId(), line.toAccountId(), RENT, micros);
             case TAX -> add(earned, flow.payeeId(), KEPT_TAX, -micros);
-            case COMMISSION, RETURNED_TAX -> {
+            case COMMISSION, RETURNED_TAX, OUTAGE -> {
                 Optional<String> dated = earlier.map(month -> COMMISSION_OF_MONTH + month);
                 add(earned, flow.payeeId(), dated.orElse(COMMISSION), -micros);
                 add(earned, flow.payeeId(), KEPT_TAX, line.part() == Posting.Part.RETURNED_TAX ? micros : 0);
+                add(earned, flow.payeeId(), OUTAGE_HOURS, line.part() == Posting.Part.OUTAGE ? micros : 0);
                 invoiceCommission(flow.payeeId(), dated.orElse(INVOICED_COMMISSION), posting.period.fromS(), micros);
             }
             // The finance service collects this part, and has it on its own statements.

@@ -78,6 +78,7 @@ public final class GridRecovery implements DealHooks {
         Recovery recovery = grid.runtime.recovery();
         recovery.offer(api);
         recovery.useDeals(this);
+        settlement.journal.outageHours().declare();
         recovery.useTransactions(work -> grid.transact(() -> {
             work.accept(grid.sql());
             return null;

@@ -20,6 +20,7 @@ import org.calx.grid.state.Grid;
 import org.calx.model.Currency;
 import org.calx.service.internal.tax.BillingDetails;
 import org.calx.service.internal.tax.BillingRegister;
+import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.internal.tax.TaxTerms;
 
@@ -84,7 +85,7 @@ public record WholePrices(Grid grid, int buyer) {
                     providerId.equals(Optional.of(buyer))
                             ? rules.noSupply(atS)
                             : rules.rent(providerId.flatMap(this::details), details(buyer), atS));
-            taxMicros += periods.getLast().taxIn(part(purchase, micros, atS, rules.nextChangeS(atS)));
+            taxMicros += periods.getLast().taxMicros(new Gross(part(purchase, micros, atS, rules.nextChangeS(atS))));
         }
         List<BigDecimal> percents = periods.stream()
                 .filter(terms -> terms.bps() > 0)

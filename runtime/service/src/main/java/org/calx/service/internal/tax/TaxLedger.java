@@ -48,7 +48,9 @@ public record TaxLedger(Transaction sql) {
         }
         Heading heading = entry.heading();
         LocalDate date = openDate(supplied);
-        long taxMicros = heading.terms().taxIn(entry.micros());
+        Gross gross = new Gross(entry.micros());
+        Net net = heading.terms().netOf(gross);
+        long taxMicros = gross.taxMicros(net);
         Object[] values = {
             entry.unitS(),
             entry.micros(),
@@ -73,17 +75,18 @@ public record TaxLedger(Transaction sql) {
                         id, batch, unit_s, micros, tax_micros, account, month, series, currency, supplier, terms, posting, item, unit)
                     SELECT COALESCE(MAX(id), 0) + 1, 0, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ? FROM calx_tax_line""", values);
         }
-        post(heading, date, heading.posting().gross, entry.micros(), taxMicros);
+        post(heading, date, heading.posting().gross, gross, net);
         return taxMicros;
     }
 
-    private void post(Heading heading, LocalDate date, TaxAccount source, long micros, long taxMicros) {
+    private void post(Heading heading, LocalDate date, TaxAccount source, Gross gross, Net net) {
+        long taxMicros = gross.taxMicros(net);
         Posting posting = heading.posting();
         if (posting == Posting.PURCHASE) {
-            transfer(date, heading.currency(), posting.net, source, micros - taxMicros);
+            transfer(date, heading.currency(), posting.net, source, net.micros());
             transfer(date, heading.currency(), TaxAccount.INPUT_TAX, source, taxMicros);
         } else if (posting != Posting.NONE) {
-            transfer(date, heading.currency(), source, posting.net, micros - taxMicros);
+            transfer(date, heading.currency(), source, posting.net, net.micros());
             transfer(date, heading.currency(), source, TaxAccount.OUTPUT_TAX, taxMicros);
         }
     }
@@ -175,6 +178,6 @@ public record TaxLedger(Transaction sql) {
             grossMicros -= line.entry.micros();
             taxMicros -= line.taxMicros;
         }
-        post(draft.heading(), date, TaxAccount.ROUNDING, grossMicros, taxMicros);
+        post(draft.heading(), date, TaxAccount.ROUNDING, new Gross(grossMicros), new Net(grossMicros - taxMicros));
     }
 }

@@ -39,14 +39,24 @@ public record TaxTerms(Category category, long bps, TaxStatus seller, TaxStatus 
         return new TaxTerms(Category.FLAT, bps, TaxStatus.UNKNOWN, TaxStatus.UNKNOWN);
     }
 
+    /** An amount without the tax that it includes. */
+    public Net netOf(Gross gross) {
+        return new Net(gross.micros() - taxIn(gross.micros()));
+    }
+
     /** The tax in an amount that includes it, rounded half away from zero, in the amount's unit. */
-    public long taxIn(long gross) {
+    long taxIn(long gross) {
         return share(gross, bps);
     }
 
+    /** The tax in an amount, in micros. */
+    public long taxMicros(Gross gross) {
+        return gross.taxMicros(netOf(gross));
+    }
+
     /** The part of an amount by which the tax of these terms exceeds that of others on the same net price; else 0. */
-    public long excessOver(TaxTerms others, long gross) {
-        return share(gross, Math.max(0, bps - others.bps));
+    public long excessOver(TaxTerms others, Gross gross) {
+        return share(gross.micros(), Math.max(0, bps - others.bps));
     }
 
     private long share(long gross, long partBps) {

@@ -1,0 +1,152 @@
+package org.calx.grid.internal.money;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.Commission;
+import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.ModelCurve;
+import org.calx.grid.protocol.Usage;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+import org.calx.service.Outage;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
+
+/**
+ * Makes the venue pay for hours that a machine delivered after a release or a preemption, because an outage kept that from its agent.
+ * No service can pay from the venue's fee account, so the debt is set off against the provider's next commissions.
+ */
+public record OutageHours(Grid grid, GridJournal journal) {
+    private static final String ITEM_KIND = "outage_hours";
+
+    /** An agent may take this long to learn of a change, or to reconnect. */
+    private static final long LAG_S = 300;
+
+    /** After this time, an operator must pay what commissions have not covered. */
+    private static final long MAX_WAIT_S = Duration.ofDays(7).toSeconds();
+
+    /** Lists overdue debts as open items. Call it when the service is created. */
+    public void declare() {
+        Recovery recovery = grid.runtime.recovery();
+        recovery.compareBy(sql -> new OpenItems(sql)
+                .replace(
+                        ITEM_KIND,
+                        grid.accounts.open().stream()
+                                .filter(account -> account.outageDueMicros > 0 && grid.nowS() >= account.outageDueS)
+                                .map(OutageHours::overdue)
+                                .toList()));
+        recovery.onDecision(ITEM_KIND, (_, item, decision) -> {
+            int providerId = item.difference.accounts().getFirst();
+            journal.begin(GridEntryType.DEBT_PAYMENT, new DealId(GridDeals.ACCOUNT, providerId))
+                    .owe(
+                            venuesDebt(providerId).reversed(),
+                            Posting.Part.SET_OFF,
+                            Commission.PAYEE_ID,
+                            take(providerId, Long.MAX_VALUE))
+                    .post();
+            return Optional.of(Recovery.outcomeOf(decision));
+        });
+    }
+
+    private static Difference overdue(Account provider) {
+        String text =
+                "the venue owes it %s for hours during an outage; pay that from the venue's own bank account, and dismiss this item"
+                        .formatted(Amounts.decimal(provider.outageDueMicros));
+        return Difference.of(ITEM_KIND, "provider " + provider.accountId, text, provider.accountId)
+                .withKey(provider.accountId + " " + provider.outageDueS);
+    }
+
+    /**
+     * Takes a reported interval, after the leases have counted their part of it.
+     *
+     * @param place the leases that the agent knows by the interval's number
+     * @return whether the venue pays for any of it
+     */
+    public boolean onUsage(Cluster cluster, List<Lease> place, Usage.Interval interval) {
+        boolean isPaid = false;
+        for (Lease lease : place) {
+            for (Placement cut : lease.placements) {
+                if (Math.min(interval.toS(), cut.plannedToS) > cut.toS
+                        && cut.clusterId == cluster.id
+                        && cut.nodeName.equals(interval.node())
+                        && qualifies(cluster, lease)) {
+                    isPaid |= compensate(place, lease, cut, interval);
+                }
+            }
+        }
+        return isPaid;
+    }
+
+    /** No buyer checks these hours, so nobody may claim them who could have arranged the rental. */
+    private boolean qualifies(Cluster cluster, Lease lease) {
+        return lease.origin != Lease.Origin.DISK
+                && grid.providers.isAdmitted(cluster)
+                && grid.relations.partyOf(lease.accountId) != grid.relations.partyOf(cluster.accountId);
+    }
+
+    private boolean compensate(List<Lease> place, Lease lease, Placement cut, Usage.Interval interval) {
+        long reachedS = cut.toS;
+        for (Outage outage : grid.outages().outages()) {
+            if (outage.fromS() <= reachedS + LAG_S && outage.toS() > reachedS) {
+                reachedS = outage.toS();
+            }
+        }
+        long fromS = Math.max(interval.fromS(), Math.max(cut.toS, cut.compensatedS));
+        long toS = Math.min(interval.toS(), Math.min(cut.plannedToS, reachedS));
+        if (fromS >= toS) {
+            return false;
+        }
+        long billedUnitS = place.stream()
+                .flatMap(each -> each.placements.stream())
+                .filter(other -> other.nodeId == cut.nodeId)
+                .mapToLong(other -> other.usage.sum(fromS, toS))
+                .sum();
+        long unitS = Math.min(interval.units(), cut.units) * (toS - fromS) - cut.drawnUnitS(fromS, toS) - billedUnitS;
+        if (unitS <= 0) {
+            return false;
+        }
+        grid.changed(lease);
+        cut.compensatedS = toS;
+        long micros = ContractValue.valueMicros(priceMicros(lease, cut, fromS, toS), unitS);
+        Account provider = grid.changed(grid.account(cut.payee));
+        if (provider.outageDueMicros == 0) {
+            provider.outageDueS = grid.nowS() + MAX_WAIT_S;
+        }
+        provider.outageDueMicros += micros;
+        journal.begin(GridEntryType.OUTAGE_USAGE, lease)
+                .during(fromS, toS, unitS)
+                .owe(venuesDebt(cut.payee), Posting.Part.OUTAGE, cut.payee, micros)
+                .post();
+        return true;
+    }
+
+    /** The provider's own price, up to the curve, since two friends can agree on any price. */
+    private long priceMicros(Lease lease, Placement cut, long fromS, long toS) {
+        long ownMicros = Objects.requireNonNullElse(cut.costMicros, lease.priceMicros());
+        ModelCurve curve = new ModelCurve(grid, lease.model);
+        return curve.isEmpty() ? ownMicros : Math.min(ownMicros, curve.meanMicros(fromS, toS));
+    }
+
+    private static Flow venuesDebt(int providerId) {
+        return new Flow(Purpose.CREDIT, Commission.PAYEE_ID, providerId, Flow.Booking.NONE);
+    }
+
+    /** Takes up to this much off the venue's debt to a provider, and returns the micros taken. The caller's entry pays them. */
+    public long take(int providerId, long maxMicros) {
+        Account provider = grid.accounts.get(providerId);
+        long micros = provider == null ? 0 : Math.min(maxMicros, provider.outageDueMicros);
+        if (micros > 0) {
+            grid.changed(provider).outageDueMicros -= micros;
+        }
+        return micros;
+    }
+}

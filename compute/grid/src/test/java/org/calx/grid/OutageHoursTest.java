@@ -1,0 +1,86 @@
+package org.calx.grid;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.BOB;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.SELLER;
+
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Enrolment.Outcome;
+import org.calx.grid.protocol.Usage;
+import org.calx.service.Problem;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A spot lease is preempted, and its machine runs on because the agent does not hear of that. The commission is a tenth. */
+class OutageHoursTest extends ContractTestBase {
+    private long spotId;
+    private long preemptedS;
+    private BigDecimal spotPrice;
+
+    @Override
+    String config() {
+        return "commission.percent = 10\n";
+    }
+
+    @BeforeEach
+    void preempt() {
+        market.grid.watchingGaps(() -> Instant.ofEpochSecond(market.nowS));
+        market.restart();
+        fix("3.00");
+        spotId = market.rent(ALICE, Market.h100(8, 2, Tier.SPOT)).leaseId();
+        spotPrice = market.lease(ALICE, spotId).price();
+        preemptedS = market.nowS;
+        market.rent(BOB, Market.h100(8, 1, Tier.STANDARD));
+        market.work();
+    }
+
+    @Test
+    void theVenuePaysThePlannedHoursOnceOutOfItsCommission() {
+        stopFor(3 * HOUR);
+
+        assertThat(reportSpot().accepted()).isOne();
+        assertThat(reportSpot().accepted()).isZero();
+        market.rent(BOB, Market.h100(8, 100, Tier.STANDARD));
+        market.pass(100 * HOUR);
+        market.settle();
+
+        BigDecimal rentAfterCommission = gain(BOB).negate().multiply(new BigDecimal("0.9"));
+        assertThat(gain(SELLER).subtract(rentAfterCommission))
+                .isPositive()
+                .isEqualByComparingTo(spotPrice.multiply(BigDecimal.valueOf(16)));
+        assertThat(gain(ALICE)).isZero();
+    }
+
+    @Test
+    void aDebtThatNoCommissionCoversFailsTheStatus() {
+        stopFor(3 * HOUR);
+        reportSpot();
+        assertThat(market.grid.runtime.problems()).isEmpty();
+
+        market.pass(7 * DAY);
+
+        assertThat(market.grid.runtime.problems())
+                .map(Problem::text)
+                .singleElement()
+                .asString()
+                .contains("provider " + SELLER);
+    }
+
+    @Test
+    void withoutAnOutageNobodyPays() {
+        market.pass(60);
+
+        assertThat(reportSpot().accepted()).isZero();
+    }
+
+    private Outcome reportSpot() {
+        return cluster.report(
+                List.of(new Usage.Interval(spotId, "n1", preemptedS, market.nowS, 8, Optional.empty())), List.of());
+    }
+}
