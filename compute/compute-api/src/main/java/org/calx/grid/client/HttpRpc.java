@@ -193,7 +193,7 @@ public final class HttpRpc implements Rpc, DataLink, AutoCloseable {
         }
         String error = reply.at("/error/message").asString("");
         String reason = reply.at("/error/data/reason").asString(error);
-        throw new RpcException(error, (reply.at("/error/data/param").asString("") + " " + reason).strip());
+        throw new RpcException(error, reply.at("/error/data/param").asString(""), reason.strip());
     }
 
     private RpcException noAnswer() {

@@ -1,6 +1,7 @@
 package org.calx.grid.client;
 
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 /** A call that was rejected or got no answer. The message is one line for the user. */
@@ -13,11 +14,24 @@ public final class RpcException extends RuntimeException {
             Set.of(NO_ANSWER, "service_unavailable", "system_maintenance", "retry", "too_many_requests", "timed_out");
 
     private final String error;
+    private final String param;
 
     /** @param error the API's name of the error, such as {@code invalid_params} */
     public RpcException(String error, String message) {
-        super(message);
+        this(error, "", message);
+    }
+
+    RpcException(String error, String param, String reason) {
+        super(param.isEmpty() ? reason : param + " " + reason);
         this.error = error;
+        this.param = param;
+    }
+
+    /** What is wrong with a parameter, if the call was rejected for that one. */
+    public Optional<String> reasonFor(String name) {
+        return param.equals(name)
+                ? Optional.of(getMessage().substring(name.length()).strip())
+                : Optional.empty();
     }
 
     public String error() {

@@ -26,9 +26,9 @@ record BatchRun(BuyerClient client, Batch batch, BatchPlan plan, boolean isOlder
         try {
             return planAnywhere(client, batch);
         } catch (RpcException e) {
-            throw e.getMessage().startsWith("file ")
-                    ? JobFile.wrong(file, e.getMessage().substring("file ".length()), e)
-                    : e;
+            throw e.reasonFor("file")
+                    .<RuntimeException>map(reason -> JobFile.wrong(file, reason, e))
+                    .orElse(e);
         }
     }
 

@@ -100,9 +100,9 @@ public record ServiceCommands(Rpc rpc, DataLink data, Runnable pause, Terminal t
         try {
             return client().call("plan_service", given, ServicePlan.class);
         } catch (RpcException e) {
-            throw e.getMessage().startsWith("file ")
-                    ? JobFile.wrong(file, e.getMessage().substring("file ".length()), e)
-                    : e;
+            throw e.reasonFor("file")
+                    .<RuntimeException>map(reason -> JobFile.wrong(file, reason, e))
+                    .orElse(e);
         }
     }
 

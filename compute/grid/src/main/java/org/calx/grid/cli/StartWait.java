@@ -31,7 +31,7 @@ record StartWait(BuyerClient client, Runnable pause, Terminal terminal) {
                     client.call("get_instance", new Instancing.InstanceName(name), Needing.InstanceView.class);
             InstanceView view = now.view();
             if (view.state() == InstanceState.RUNNING && now.startup().isEmpty()
-                    || view.ports().isEmpty() && view.message().orElse("").endsWith("exit code 0")) {
+                    || view.ports().isEmpty() && hasSucceeded(view)) {
                 return view;
             }
             if (view.state().compareTo(InstanceState.RUNNING) > 0
@@ -44,6 +44,15 @@ record StartWait(BuyerClient client, Runnable pause, Terminal terminal) {
             }
             pause.run();
         }
+    }
+
+    private boolean hasSucceeded(InstanceView view) {
+        return view.state() == InstanceState.STOPPED
+                && view.jobId()
+                        .flatMap(id -> client.call("get_logs", new Running.GetLogs(id, 0), Running.Logs.class)
+                                .job()
+                                .exitCode())
+                        .equals(Optional.of(0));
     }
 
     /** Prints the end of its output, and returns the error. */

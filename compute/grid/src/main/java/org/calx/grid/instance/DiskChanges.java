@@ -7,6 +7,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.internal.Disks;
+import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.storage.DiskActions;
 import org.calx.grid.internal.storage.DiskCopies;
@@ -17,7 +18,6 @@ import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
-import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.service.method.ApiException;
@@ -114,12 +114,13 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
     }
 
     /** Whether an instance that could pay has lost its machines to its provider's leaving, and can follow its disk elsewhere. */
-    boolean isEvicted(Instance instance, Lease lease, Job job) {
+    boolean isEvicted(Instance instance, Lease lease) {
         DiskCopies copies = new DiskCopies(grid);
         return lease.renewal != null
                 && lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS)
                         >= lease.renewal.priceMicros * lease.units
-                && ("lease " + lease.id + ": ended").equals(job.message)
+                && lease.use.hasExpired
+                && lease.fault == null
                 && copies.isLeaving(instance)
                 && copies.canSave(instance);
     }
@@ -154,12 +155,15 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
 
     /** Which other job has one of an instance's volumes. Its own last job only has to finish saving them. */
     Optional<String> takenVolume(Instance instance) {
-        return grid.diskFiles.busyVolume(instance).filter(reason -> !reason.endsWith(" job " + instance.jobId));
+        return grid.diskFiles
+                .busyVolume(instance)
+                .filter(busy -> busy.jobId() != instance.jobId)
+                .map(DiskFiles.BusyVolume::reason);
     }
 
     /** Whether a waiting instance must go on waiting for a volume, which it then gives as its reason. */
     boolean awaitsVolume(Instance instance) {
-        Optional<String> busy = grid.diskFiles.busyVolume(instance);
+        Optional<String> busy = grid.diskFiles.busyVolume(instance).map(DiskFiles.BusyVolume::reason);
         busy.filter(reason -> !reason.equals(instance.message))
                 .ifPresent(reason -> grid.changed(instance).message = reason);
         return busy.isPresent();

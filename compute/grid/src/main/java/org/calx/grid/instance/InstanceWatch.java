@@ -26,6 +26,7 @@ import org.calx.grid.money.Escrow;
 import org.calx.grid.protocol.Storing;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -264,10 +265,13 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 || instance.isFirstStart && job.attempt == 1 && FailedStarts.isHostFault(job);
         if (!instance.hasRun && isDiskUnused && !job.hasRun && job.exitCode == null) {
             instances.discard(instance, InstanceState.FAILED, reason);
+            if (job.failureCause == FailureCause.IMAGE_MISSING) {
+                new DiskCopies(grid).unpinImage(instance);
+            }
             if (instance.isSaved()) {
                 notify(instance, "disk_saved", instance.storage.copyDueS);
             }
-        } else if (job.isCutShort && (lease.use.isInterrupted || instances.changes.isEvicted(instance, lease, job))) {
+        } else if (job.isCutShort && (lease.use.isInterrupted || instances.changes.isEvicted(instance, lease))) {
             instances.halt(instance, reason);
             instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS);
             instance.priceMicros = lease.renewal.priceMicros;

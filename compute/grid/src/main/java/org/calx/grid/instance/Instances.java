@@ -374,7 +374,7 @@ public final class Instances {
         new DiskRent(grid).close(instance, state == InstanceState.EXPIRED);
         new WorkloadStates(grid).move(instance, instance.storage.copy == null ? state : InstanceState.STOPPED, reason);
         instance.goneS = grid.nowS();
-        new DiskCopies(grid).onDiskGone(instance, reason);
+        new DiskCopies(grid).onDiskGone(instance);
     }
 
     /** The lease of its machines, unless that is over. */

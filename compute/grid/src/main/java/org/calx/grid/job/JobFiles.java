@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -20,6 +19,7 @@ import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.protocol.internal.Pinning;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.protocol.internal.Stamping;
@@ -33,10 +33,6 @@ import org.calx.service.method.ApiException;
 
 /** Who may read and write which of jobs' files, and which archive holds a job's outputs. */
 public record JobFiles(Grid grid, FileStore files) {
-
-    /** The notes that mean a loss. All but the first are those of older agents. */
-    private static final Pattern LOSS =
-            Pattern.compile(Syncing.LOST + "|the venue did not take|the provider has room for");
 
     /** The part of the store that keeps disks and working folders. */
     public DiskFiles disks() {
@@ -77,7 +73,7 @@ public record JobFiles(Grid grid, FileStore files) {
         if (report.attempt() == job.attempt) {
             grid.changed(job).outputsAttempt = job.attempt;
             job.outputsNote = report.note().map(Texts::line).orElse(null);
-            boolean isLost = report.note().filter(LOSS.asPredicate()).isPresent();
+            boolean isLost = FailureCause.decode(report.note()) == FailureCause.OUTPUTS_LOST;
             if (isLost || job.undeliveredAttempt == job.attempt) {
                 notifyBuyer(job, isLost ? "outputs_lost" : "outputs_arrived");
             }

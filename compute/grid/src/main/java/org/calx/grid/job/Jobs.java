@@ -28,6 +28,7 @@ import org.calx.grid.protocol.Work.GetFolder;
 import org.calx.grid.protocol.Work.JobAck;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.ReportJob;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -243,6 +244,7 @@ public final class Jobs {
         job.sealedSecrets = isFinal ? null : job.sealedSecrets;
         if (job.isOpen() && isFinal) {
             job.exitCode = report.exitCode().orElse(null);
+            job.failureCause = FailureCause.decode(report.message());
             job.startedS = job.state == JobState.RUNNING ? job.startedS : grid.nowS();
             finish(job, report.state(), message);
             new FailedStarts(grid).onEnded(job);

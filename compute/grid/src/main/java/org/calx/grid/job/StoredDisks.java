@@ -68,9 +68,9 @@ record StoredDisks(Grid grid, FileStore files) implements DiskFiles {
     }
 
     @Override
-    public Optional<String> busyVolume(Instance instance) {
+    public Optional<BusyVolume> busyVolume(Instance instance) {
         return mounts(instance).flatMap(mounts -> new VolumeClaims(new Volumes(grid, files), instance.accountId)
-                .obstacle(0, mounts.data().volumes().values(), mounts.readOnly()));
+                .firstBusy(0, mounts.data().volumes().values(), mounts.readOnly()));
     }
 
     @Override

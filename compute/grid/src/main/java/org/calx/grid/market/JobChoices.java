@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -32,7 +33,8 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
     /** @throws ApiException saying why there is none */
     Picked pick(Wish wish) {
         List<Picked> found = new ArrayList<>();
-        List<String> reasons = new ArrayList<>();
+        Set<String> reasons = new LinkedHashSet<>();
+        Set<String> absences = new LinkedHashSet<>();
         for (Choice choice : wish.choices()) {
             for (int units : sizes(choice)) {
                 try {
@@ -41,7 +43,7 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
                     if (!e.error().equals(GridErrors.NO_CAPACITY)) {
                         throw e;
                     }
-                    reasons.add(e.reason());
+                    (rentals.matcher().isOffered(choice.demand().model()) ? reasons : absences).add(e.reason());
                 }
             }
             if (wish.isOrdered() && !found.isEmpty()) {
@@ -50,22 +52,15 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
         }
         return found.stream()
                 .min(Comparator.comparingLong(each -> each.match().heldMicros()))
-                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(summary(reasons)));
+                .orElseThrow(() -> GridErrors.NO_CAPACITY.because(summary(reasons, absences)));
     }
 
     /** That a model is not offered at all says the least. */
-    private static String summary(List<String> reasons) {
-        Predicate<String> isAbsent = reason -> reason.startsWith("nobody offers");
-        return reasons.stream().allMatch(isAbsent)
-                ? reasons.getFirst()
-                        + (reasons.stream().distinct().count() > 1
-                                ? "; nor is any other model that the job accepts"
-                                : "")
-                : reasons.stream()
-                        .filter(isAbsent.negate())
-                        .distinct()
-                        .limit(MAX_REASONS)
-                        .collect(Collectors.joining("; "));
+    private static String summary(Set<String> reasons, Set<String> absences) {
+        return reasons.isEmpty()
+                ? absences.iterator().next()
+                        + (absences.size() > 1 ? "; nor is any other model that the job accepts" : "")
+                : reasons.stream().limit(MAX_REASONS).collect(Collectors.joining("; "));
     }
 
     private Picked match(Choice choice, int units) {

@@ -174,6 +174,7 @@ public final class Lifecycle {
             return false;
         }
         Optional<Lease> next = new Successions(grid, leases).handOver(lease);
+        grid.changed(lease).use.hasExpired = true;
         leases.end(lease, "ended");
         // In this transaction, so that no plan lacks its jobs.
         next.ifPresent(found -> found.wakeS = advance(found));

@@ -295,6 +295,11 @@ public final class Matcher {
                 .orElse(name);
     }
 
+    boolean isOffered(String model) {
+        String name = offeredName(model);
+        return grid.clusters.open().stream().anyMatch(cluster -> cluster.prices.containsKey(name));
+    }
+
     boolean sells(Cluster cluster, String model) {
         return cluster.prices.containsKey(model) && grid.maySell(cluster.accountId);
     }

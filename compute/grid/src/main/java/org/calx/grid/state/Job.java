@@ -11,6 +11,7 @@ import org.calx.grid.internal.state.JobProviders;
 import org.calx.grid.internal.state.UrlGrant;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 
 /** A buyer's command on a lease. */
 public final class Job extends Document {
@@ -192,6 +193,9 @@ public final class Job extends Document {
 
     /** Whether it was cancelled only because its lease ended. */
     public boolean isCutShort;
+
+    /** Why it has failed, by its agent's last report; null if that names no cause. */
+    public FailureCause failureCause;
 
     /** Whether its latest output was past a limit, and is not in its log. */
     public boolean hasLogGap;

@@ -115,9 +115,8 @@ final class Checkpoints {
                 if (Thread.interrupted()) {
                     throw new InterruptedException("the job has ended: " + e.getMessage());
                 }
-                String reason = String.valueOf(e.getMessage()).replaceFirst("^packing ended with exit code 75: ", "");
-                isBusy |= reason.endsWith("is being written");
-                failures.add((packer.getKey().isEmpty() ? "" : "volume " + packer.getKey() + ": ") + reason);
+                isBusy |= e instanceof OutputArchives.BusyException;
+                failures.add((packer.getKey().isEmpty() ? "" : "volume " + packer.getKey() + ": ") + e.getMessage());
             } finally {
                 archives.delete();
             }

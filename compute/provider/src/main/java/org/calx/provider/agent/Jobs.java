@@ -20,6 +20,7 @@ import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
@@ -198,7 +199,7 @@ final class Jobs implements AutoCloseable {
             return;
         }
         String message = run.state() == Run.State.LOST
-                ? "its node failed"
+                ? FailureCause.NODE_LOST_MARKER
                 : Objects.equals(run.exitCode(), KILLED)
                         ? "it was killed, usually for using more than its lease's memory"
                         : wait.map(Engine.Wait::reason).orElse(null);

@@ -39,9 +39,21 @@ final class OutputArchives {
     /** tar's exit code when it could not read a file. Higher codes mean that it was killed or never ran. */
     private static final int UNREADABLE = 2;
 
+    /** The packer's exit code when a file is being written. */
+    private static final int BUSY = 75;
+
     private final Path folder;
     private final JobKey job;
     private final Map<String, String> notes = new TreeMap<>();
+
+    /** A file is being written, so a later try may succeed. */
+    static final class BusyException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        BusyException(String message) {
+            super(message);
+        }
+    }
 
     /** Consumes an archive. */
     interface Reader<T> {
@@ -153,7 +165,9 @@ final class OutputArchives {
             String note = new String(errors.get().orElse(new byte[0]), UTF_8).strip();
             boolean isUsable = exitCode == 0 || exitCode <= UNREADABLE && OUTPUTS.equals(kind) && result.isPresent();
             if (!isUsable && exitCode != UNREADABLE) {
-                throw new IOException("packing ended with exit code " + exitCode + ": " + note);
+                throw exitCode == BUSY
+                        ? new BusyException(note)
+                        : new IOException("packing ended with exit code " + exitCode + ": " + note);
             }
             notes.put(kind, exitCode == UNREADABLE ? Syncing.LOST + note : note);
             // Half a volume must not replace a whole one.

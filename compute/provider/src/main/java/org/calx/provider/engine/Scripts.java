@@ -97,7 +97,7 @@ final class Scripts {
             ;; --running=*)
               [ "$(cat .calx-restored 2>/dev/null)" = "$(cat "$1/attempt")" ] || exit 0
               running=yes known=${2#*=}
-              [ -z "$3" ] || { cd "./$3" && checkpoint .; exit 75; }
+              [ -z "$3" ] || { cd "./$3" && checkpoint .; exit 74; }
               set -- "$1" ;;
             esac
             if [ -n "$2" ]; then

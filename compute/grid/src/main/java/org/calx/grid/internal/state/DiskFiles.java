@@ -36,7 +36,10 @@ public interface DiskFiles {
     void requireVolumes(Instance instance);
 
     /** Which job has one of an instance's volumes. */
-    Optional<String> busyVolume(Instance instance);
+    Optional<BusyVolume> busyVolume(Instance instance);
+
+    /** The job that has a volume, and a sentence that says so. */
+    record BusyVolume(long jobId, String reason) {}
 
     /** Gives an instance's volumes to its numbered job. */
     void mountVolumes(Instance instance, Job job);

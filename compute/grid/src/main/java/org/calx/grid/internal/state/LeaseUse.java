@@ -41,6 +41,9 @@ public final class LeaseUse {
     /** Whether it has ended for want of machines, so that its workload starts again. */
     public boolean isInterrupted;
 
+    /** Whether it has ended because its time was over. */
+    public boolean hasExpired;
+
     /** From when on its workload has lost its own hours, until the rent of that time is held; otherwise 0. */
     public long unpaidS;
 

@@ -193,7 +193,7 @@ public record DiskCopies(Grid grid) {
                 ? new DiskState.Copy(archive, bytes, grid.nowS(), 0, instance.image, null)
                 : new DiskState.Copy(archive, bytes, known.savedS(), 0, known.image(), known.imageDigest());
         if (!instance.isKept()) {
-            onDiskGone(instance, null);
+            onDiskGone(instance);
         }
     }
 
@@ -226,12 +226,8 @@ public record DiskCopies(Grid grid) {
         state.movePriceMicros = 0;
     }
 
-    /**
-     * Starts the days for which the copy outlasts its disk.
-     *
-     * @param reason why the disk is gone; may be null
-     */
-    public void onDiskGone(Instance instance, String reason) {
+    /** Starts the days for which the copy outlasts its disk. */
+    public void onDiskGone(Instance instance) {
         onStart(instance);
         DiskState state = instance.storage;
         state.isSaveRequested = false;
@@ -239,11 +235,13 @@ public record DiskCopies(Grid grid) {
         state.isReminded = false;
         state.problem = null;
         state.copyDueS = grid.nowS() + KEPT_S;
+    }
+
+    /** Makes the next start take the image's tag, because the registry no longer has the very image of the copy. */
+    public void unpinImage(Instance instance) {
+        DiskState state = instance.storage;
         DiskState.Copy copy = state.copy;
-        if (copy != null
-                && reason != null
-                && reason.matches("(?s)cannot pull the image .*(manifest unknown|not found).*")) {
-            // The registry no longer has that very image, so the next start takes the tag.
+        if (copy != null) {
             state.copy =
                     new DiskState.Copy(copy.archive(), copy.bytes(), copy.savedS(), copy.version(), copy.image(), null);
         }

@@ -2,8 +2,8 @@ package org.calx.grid.internal.workloads;
 
 import java.time.Duration;
 import java.util.Map;
-import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -20,8 +20,7 @@ public record FailedStarts(Grid grid) {
         return job.state == JobState.FAILED
                 && !job.hasRun
                 && job.exitCode == null
-                && job.message != null
-                && job.message.startsWith(Syncing.HOST_FAULT);
+                && job.failureCause == FailureCause.HOST;
     }
 
     /** Takes a job that its agent has just reported as over. It needs an open transaction. */

@@ -1,10 +1,10 @@
 package org.calx.grid.internal.workloads;
 
 import java.util.List;
-import java.util.Optional;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.ReportJob;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
@@ -16,9 +16,6 @@ import org.calx.grid.state.Lease;
 public record Restarts(Grid grid) {
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
-
-    /** What agents say of a run that has ended without a trace. */
-    private static final String LOST = "its node failed";
 
     /** A job that is lost this often, each time soon after its start, fails instead. */
     private static final int MAX_QUICK_RESTARTS = 3;
@@ -64,7 +61,7 @@ public record Restarts(Grid grid) {
     /** A job that is killed has usually run out of memory, and would again. An instance is still a machine to work on. */
     private static boolean isLost(Job job, ReportJob report) {
         return report.state() != JobState.RUNNING
-                && (job.state == JobState.RUNNING || report.message().equals(Optional.of(LOST)))
+                && (job.state == JobState.RUNNING || FailureCause.decode(report.message()) == FailureCause.NODE_LOST)
                 && report.exitCode()
                         .map(code -> code == KILLED && job.instanceId != 0)
                         .orElse(true);

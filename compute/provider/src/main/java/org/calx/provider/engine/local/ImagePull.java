@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.InvalidJobException;
@@ -53,7 +54,7 @@ public record ImagePull(JobKey job, Path folder) {
             boolean isHostFault = run.exitCode() == null
                     || HOST_FAULT.matcher(complaint(image)).find();
             throw new InvalidJobException(
-                    (isHostFault ? Syncing.HOST_FAULT : "") + "cannot pull the image " + image + ": " + lastLine());
+                    (isHostFault ? Syncing.HOST_FAULT : "") + FailureCause.PULL_MARKER + image + ": " + lastLine());
         }
         return Optional.of(lastLine());
     }

@@ -1,0 +1,41 @@
+package org.calx.grid.protocol.internal;
+
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.calx.grid.protocol.Syncing;
+
+/**
+ * Why an agent has reported a failure. The released reports have no field for it, so it travels as a marker in their text. The markers
+ * are part of the protocol and never change. Only this class reads them, as a report arrives.
+ */
+public enum FailureCause {
+    /** The host could not start the job, and another host may be able to. */
+    HOST("^" + Syncing.HOST_FAULT),
+    /** The run has ended without a trace. */
+    NODE_LOST("^" + FailureCause.NODE_LOST_MARKER + "$"),
+    /** The registry does not have the image. */
+    IMAGE_MISSING("(?s)^" + FailureCause.PULL_MARKER + ".*(manifest unknown|not found)"),
+    /** Something that the job wrote will never arrive. All markers but the first are those of older agents. */
+    OUTPUTS_LOST(Syncing.LOST + "|the venue did not take|the provider has room for");
+
+    /** The whole message for {@link #NODE_LOST}. */
+    public static final String NODE_LOST_MARKER = "its node failed";
+
+    /** Precedes the name of an image that cannot be pulled, and the registry's error. */
+    public static final String PULL_MARKER = "cannot pull the image ";
+
+    private final Pattern marker;
+
+    FailureCause(String marker) {
+        this.marker = Pattern.compile(marker);
+    }
+
+    /** Returns the cause that a report's text marks, or null if it marks none. */
+    public static FailureCause decode(Optional<String> text) {
+        return Stream.of(values())
+                .filter(cause -> text.filter(cause.marker.asPredicate()).isPresent())
+                .findFirst()
+                .orElse(null);
+    }
+}
