@@ -8,10 +8,11 @@ const CATALOGUE = join(ROOT, 'ui/src/i18n/server');
 
 /** Each module's errors count. In the files that match, every sentence does: they write notes, states and obstacles. */
 const MODULES = {
-  'runtime/service': /\/(CappedQuotes|BillingDetails|Obligations|DealCheck|HoldCheck)\./,
+  'runtime/service': /\/(BillingDetails|Obligations|DealCheck|HoldCheck)\./,
   'runtime/support/src/main/java/org/calx/service/method': null,
   'common/model': /\/RejectReason\./,
   'exchange/gateway': /\/(Params|Terminal)\./,
+  'analytics/risk-models/src/main/java/org/calx/risk/internal/house': /CappedQuotes\./,
   'compute/compute-api': null,
   'compute/grid':
     /\/(instance|market|money)\/|\/(Departure|Downtimes|Listings|Needs|CardCredit|Cards|DiskCopies|Jobs|JobDeadline|Restarts|Ownership|FileShares|GradeChecks|LostLeases|Orphans|GpuVerifier)\./,

@@ -69,12 +69,12 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
                 ? 0
                 : account.leases.stream()
                         .filter(lease -> lease.renewal != null || lease.instanceId != 0)
-                        .mapToLong(lease -> lease.pendingMicros + Renewals.leftMicros(lease))
+                        .mapToLong(lease -> lease.pendingMicros + lease.budgetLeftMicros())
                         .sum();
         for (Instance instance : instances.of(accountId)) {
             Optional<Lease> lease = instances.machines(instance);
             if (lease.isPresent() && instances.disk(instance).isPresent()) {
-                long lastS = lease.get().endS + Renewals.STEP_S + Renewals.leftS(lease.get());
+                long lastS = lease.get().endS + Renewals.STEP_S + lease.get().budgetLeftS();
                 micros += Instances.diskMicros(
                         instance,
                         rentals.diskEndS(instance, lastS)

@@ -13,7 +13,6 @@ import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.DiskState;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.UnclaimedItem;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.internal.storage.DiskCopies;
@@ -144,9 +143,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
 
     /** Its account's own hours may reach months ahead, and the disk's rent is still held by the day. */
     private long nearEndS(Lease lease) {
-        return LeaseUse.hasDrawsAfter(lease, grid.nowS())
-                ? Math.min(lease.endS, grid.nowS() + Renewals.STEP_S)
-                : lease.endS;
+        return lease.hasDrawsAfter(grid.nowS()) ? Math.min(lease.endS, grid.nowS() + Renewals.STEP_S) : lease.endS;
     }
 
     /** If this fails, the machines do not renew, and their buyer is warned of that. */

@@ -271,7 +271,7 @@ public final class Instances {
         grid.diskFiles.mountVolumes(instance, job);
         new DiskCopies(grid).onStart(instance);
         secrets.seal(job, secrets.open(instance).orElse(Map.of()));
-        lease.idleLimitS = Duration.ofMinutes(instance.idleMinutes).toSeconds();
+        lease.stopWhenIdle(instance.idleMinutes, grid.nowS());
         if (!instance.isFilesOnly) {
             renewals.enable(
                     lease,
@@ -353,10 +353,7 @@ public final class Instances {
     public void setAutostop(Instance instance, int minutes) {
         disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
         grid.changed(instance).idleMinutes = minutes;
-        machines(instance).ifPresent(lease -> {
-            grid.changed(lease).idleLimitS = Duration.ofMinutes(minutes).toSeconds();
-            lease.usedS = grid.nowS();
-        });
+        machines(instance).ifPresent(lease -> grid.changed(lease).stopWhenIdle(minutes, grid.nowS()));
     }
 
     /** Stops an instance and deletes its disk. */

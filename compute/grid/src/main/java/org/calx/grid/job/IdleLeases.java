@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.leases.Hours;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;
@@ -15,13 +14,12 @@ import org.calx.grid.state.Lease;
 public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
     /** @param minutes empty to keep it however long it is idle */
     public void limit(Lease lease, Optional<Integer> minutes) {
-        if (!isReleasable(Leases.requireUntransferred(lease))) {
+        if (!isReleasable(lease.requireUntransferred())) {
             throw GridErrors.WRONG_STATE.because(
                     "only a lease that is rented for a period, and that can be released, stops when idle");
         }
         new UserBudgets(grid).requireOwn(lease);
-        lease.idleLimitS = Duration.ofMinutes(minutes.orElse(0)).toSeconds();
-        lease.usedS = grid.nowS();
+        lease.stopWhenIdle(minutes.orElse(0), grid.nowS());
         grid.note(
                 lease,
                 minutes.map(count -> "it is released after " + count + " idle minutes, for the usual fee")
@@ -47,11 +45,11 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
                 grid.leases.open().stream().filter(each -> each.idleLimitS > 0).toList()) {
             if (lease.usedS == 0
                     || (lease.instanceId == 0 ? !isReleasable(lease) || !lease.jobs.isEmpty() : !isRunning(lease))
-                    || LeaseUse.drawnUnitS(lease, nowS, nowS + 1) > 0
+                    || lease.drawnUnitS(nowS, nowS + 1) > 0
                     || lease.resale != null
                     || !lease.offers.isEmpty()
                     || tunnels.isConnected(lease)) {
-                lease.usedS = nowS;
+                lease.markUsed(nowS);
             } else if (nowS >= grid.outages().endS(Math.max(lease.usedS, lease.startS), lease.idleLimitS)
                     && nowS < lease.endS) {
                 grid.transact(() -> {

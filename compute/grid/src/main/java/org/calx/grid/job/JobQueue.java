@@ -197,8 +197,8 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             return Jobs.usable(named);
         }
         Lease lease = rentals.rent(job, wish, requestId);
-        lease.maxPriceMicros =
-                wish.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(null);
+        lease.limitPrice(
+                wish.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(null));
         job.isRequeued = lease.tier == Tier.SPOT;
         if (job.budgetMicros > 0) {
             rentals.hours().renewWithin(lease, job.budgetMicros);

@@ -122,7 +122,7 @@ public final class Jobs {
                         ? "it waits for your other workloads, which run on the hours of lease " + lease.id
                         : null);
         lease.jobs.add(job);
-        lease.wakeS = 0;
+        lease.wake();
     }
 
     static Lease usable(Lease lease) {

@@ -156,8 +156,8 @@ public final class Tunnels implements DataHandler {
         if (lease.jobs.isEmpty()) {
             boolean isFirst = grid.realS() - lease.use.loginS >= LeaseUse.LOGIN_S;
             lease.use.loginS = grid.realS();
-            lease.wakeS = 0;
-            if (isFirst && LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {
+            lease.wake();
+            if (isFirst && lease.drawnUnitS(grid.nowS(), grid.nowS() + 1) > 0) {
                 throw GridErrors.WRONG_STATE.because(
                         "your workloads run on the hours of lease " + lease.id
                                 + ", and now change to on-demand hours if their node has room; log in again in a few seconds to get what they leave");

@@ -158,7 +158,7 @@ public final class Auctions {
             leases.checkLimits(buyer, match.totalMicros());
             Lease bid = match.lease(buyer, Lease.Origin.BID, key);
             bid.placements.clear();
-            bid.sourceId = auction.id;
+            bid.comeFrom(auction.id);
             leases.open(bid);
             leases.hold(bid, match.totalMicros());
             grid.note(bid, "bids in auction " + auction.id);
@@ -215,8 +215,7 @@ public final class Auctions {
         winners.forEach((bid, placements) -> {
             grid.note(bid, "won " + placements.size() + " nodes at " + Amounts.decimal(auction.clearingMicros));
             bid.begin(lot.startS, auction.clearingMicros);
-            bid.units = placements.size() * nodeUnits;
-            bid.placements.addAll(placements);
+            bid.replacePlacements(placements, grid.nowS());
             new LeaseStates(grid).move(bid, LeaseState.RESERVED);
             grid.attach(bid);
             settlement.releaseSurplus(bid);

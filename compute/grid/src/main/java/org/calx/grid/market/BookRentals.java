@@ -16,9 +16,9 @@ import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
 
 /** Lets a rental take a standing offer of the lease book. The offer changes only once the rent is held. */
-record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) {
-    /** The cheapest offer that has all of the machines, for a standard rental of whole hours or of idle ones. Changes nothing. */
-    Optional<Match> best(Want want, boolean resold, Predicate<Cluster> admits) {
+record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) implements StandingOffers {
+    @Override
+    public Optional<Match> best(Want want, boolean resold, Predicate<Cluster> admits) {
         if (want.tier() != Tier.STANDARD) {
             return Optional.empty();
         }
@@ -67,8 +67,8 @@ record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) {
                 : Optional.empty();
     }
 
-    /** Gives a lease whose rent is held the nodes of its offer. Returns false if the offer no longer has them. */
-    boolean take(Lease lease) {
+    @Override
+    public boolean take(Lease lease) {
         Order offer = grid.orders.get(lease.offerId);
         if (offer == null
                 || !offer.isOpen()

@@ -107,10 +107,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
     /** Gives its nodes up to a lease that has bought them from an offer. */
     void sell(Order offer, Lease bought) {
         long costMicros = costMicros(bought.startS);
-        bought.origin = Lease.Origin.RESALE;
-        bought.seller = contract.accountId;
-        bought.sourceId = lot.id;
-        bought.contractId = contract.id;
+        bought.buyFrom(contract.accountId, lot);
         for (Placement taken : bought.placements) {
             taken.costMicros = costMicros;
             remove(taken);
@@ -150,10 +147,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
                     ? rentMicros
                     : Math.min(rentMicros, lease.valueMicros(lease.startS, lease.endS));
             rentMicros -= micros;
-            lease.grade = lot.grade;
-            lease.region = lot.region;
-            lease.contractId = contract.id;
-            lease.userId = contract.userId;
+            lease.becomeMonthOf(lot, contract.userId);
             leases.journal.fund(Purpose.RENT, Held.security(contract, contract.buyer), Held.rent(lease), micros);
             new LeaseStates(grid).move(lease, LeaseState.RESERVED);
             leases.open(lease);

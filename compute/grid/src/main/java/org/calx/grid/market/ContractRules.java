@@ -21,7 +21,7 @@ record ContractRules(Grid grid) {
                 && lease.contractId == 0
                 && lease.tier != Tier.SPOT
                 && (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.BID)) {
-            lease.isFirm = true;
+            lease.bindProvider();
             noteCurve(lease, lease.startS, lease.endS);
         }
     }
@@ -31,7 +31,7 @@ record ContractRules(Grid grid) {
         Lease first = grid.leases.find(lease.contract()).orElse(lease);
         if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
             if (first.agreedCurveMicros.isEmpty()) {
-                first.agreedDecayPpm = ModelCurve.decayPpm(grid, lease.model);
+                first.agreeDecay(ModelCurve.decayPpm(grid, lease.model));
             }
             ModelCurve curve = new ModelCurve(grid, lease.model, first.agreedDecayPpm);
             if (!curve.isEmpty()) {

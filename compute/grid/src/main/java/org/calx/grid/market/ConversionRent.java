@@ -88,7 +88,7 @@ record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
                     "waits for %s of its rent, which is held as it becomes free, until %s"
                             .formatted(Amounts.decimal(dueMicros(lease)), Instant.ofEpochSecond(conversion.dueByS)));
             if (conversion.dueByS > lease.startS) {
-                lease.awaitsRent = true;
+                lease.awaitRent(true);
                 new LeaseStates(grid).move(lease, LeaseState.RESERVED);
             }
             collect(conversion);
@@ -152,7 +152,7 @@ record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
         if (!lease.awaitsRent) {
             new LeaseStates(grid).move(lease, LeaseState.RESERVED);
         }
-        grid.changed(lease).awaitsRent = false;
+        grid.changed(lease).awaitRent(false);
         FirmContract contract = new ContractRules(grid).makeFirm(lease, conversion);
         leases.journal.fund(
                 Purpose.BOND,

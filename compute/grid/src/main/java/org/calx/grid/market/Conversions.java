@@ -241,15 +241,15 @@ public final class Conversions {
             Conversion conversion = terms.conversion;
             checkLimits(terms, quote);
             Lease lease = terms.match.lease(conversion.buyer, Lease.Origin.HEDGE, null);
-            lease.isTraded = true;
-            lease.userId = grid.actor.userOf(conversion.buyer);
-            lease.allInMicros = conversion.buyerHedgeMicros == null
-                    ? null
-                    : ConversionViews.allInMicros(conversion, conversion.buyerHedgeMicros);
+            lease.convert(
+                    grid.actor.userOf(conversion.buyer),
+                    conversion.buyerHedgeMicros == null
+                            ? null
+                            : ConversionViews.allInMicros(conversion, conversion.buyerHedgeMicros));
             leases.open(lease);
             conversion.leaseId = lease.id;
             conversion.requestId = request.requestId();
-            lease.sourceId = grid.conversions.add(conversion).id;
+            lease.comeFrom(grid.conversions.add(conversion).id);
             grid.changed(quote).lots -= conversion.lots;
             journal.leases().requestHold(Escrow.Kind.CONVERSION, lease, terms.match.totalMicros());
             return conversion;

@@ -1,10 +1,7 @@
 package org.calx.grid.market;
 
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -12,11 +9,9 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.calx.fleet.internal.deadline.DeadlineGuard;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.internal.state.Wish;
-import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -26,7 +21,7 @@ import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiException;
 
 /** Finds the machines and the time for the fallback of a job with a deadline. Changes nothing. */
-record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
+record DeadlineFallbacks(JobMatcher machines, Job job, Wish wish) {
     /** Spot hours are worth their interruptions up to this share of the standard price. */
     private static final int MAX_SPOT_PERCENT = 90;
 
@@ -57,36 +52,13 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
         }
     }
 
-    JobRentals.Picked quote(int jobs) {
-        JobChoices.Picked picked = Collections.max(
-                pickAll(jobs), Comparator.comparingLong(each -> each.match().totalMicros()));
-        Match match = picked.match();
-        Quote first = match.quote();
-        long quotedS = DeadlineGuard.quotedS(job.deadline.workS);
-        BigDecimal total = Amounts.decimal(
-                Amounts.valueMicros(match.priceMicros(), match.want().units(), quotedS));
-        return new JobRentals.Picked(
-                Wish.during(picked.demand(), first.startS(), quotedS),
-                new Quote(
-                        first.provider(),
-                        first.region(),
-                        first.grade(),
-                        first.simulated(),
-                        first.nodes(),
-                        first.startS(),
-                        first.endS(),
-                        first.price(),
-                        total),
-                match.cluster().features);
-    }
-
     /**
      * The latest free hours if spot machines could make the job cheaper, and otherwise the earliest.
      *
      * @throws ApiException if none are free in time
      */
     JobChoices.Picked pick() {
-        long nowS = rentals.grid().nowS();
+        long nowS = machines.grid().nowS();
         // Within the notice, a fallback is free to give back, and displaces no running workload.
         long waitS = Math.clamp(job.deadline.dueS - job.deadline.fallbackS() - nowS, 0, Tenancy.NOTICE_S - 1);
         List<Long> startsS = LongStream.rangeClosed(0, STEPS)
@@ -108,7 +80,7 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
     /** A fallback is seldom used in full, so only a provider that has chosen to sell cheap spot hours keeps one waiting. */
     private boolean discountsSpot(Cluster cluster, Match earliest) {
         String model = earliest.want().model();
-        Pricing pricing = new Pricing(rentals.grid());
+        Pricing pricing = new Pricing(machines.grid());
         return cluster.prices.containsKey(model)
                 && pricing.priceMicros(cluster, model, Tier.SPOT)
                         <= maxSpotMicros(
@@ -122,7 +94,7 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
                 .toList();
         IntSummaryStatistics units =
                 nodes.stream().mapToInt(node -> node.spec.units()).summaryStatistics();
-        long nowS = rentals.grid().nowS();
+        long nowS = machines.grid().nowS();
         long waitingUnits = nodes.stream()
                 .flatMap(node -> node.bookings.stream())
                 .filter(booking -> booking.lease.use.hasDeadline && booking.fromS > nowS && booking.fromS < booking.toS)
@@ -154,9 +126,9 @@ record DeadlineFallbacks(JobRentals rentals, Job job, Wish wish) {
     }
 
     private JobChoices.Picked at(long startS, Predicate<Cluster> among) {
-        Grid grid = rentals.grid();
+        Grid grid = machines.grid();
         JobDeadline deadline = job.deadline;
-        return new JobChoices(rentals, job.accountId, job.needs, job.nodes, among.and(cluster -> wish.providers()
+        return new JobChoices(machines, job.accountId, job.needs, job.nodes, among.and(cluster -> wish.providers()
                         .allows(grid, cluster)))
                 .pick(wish.during(startS, deadline.fallbackS()));
     }

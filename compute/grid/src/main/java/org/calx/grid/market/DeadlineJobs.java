@@ -14,7 +14,6 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.JobDeadline;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
@@ -35,13 +34,13 @@ final class DeadlineJobs {
 
     private final Grid grid;
     private final Leases leases;
-    private final JobRentals rentals;
+    private final JobMatcher machines;
     private final DeadlinePolicy learned = LearnedPolicy.bundled();
 
     DeadlineJobs(Grid grid, Leases leases) {
         this.grid = grid;
         this.leases = leases;
-        rentals = new JobRentals(grid, leases.matcher, leases);
+        machines = leases.jobMatcher;
     }
 
     /** Call it every second, before leases begin. */
@@ -108,7 +107,7 @@ final class DeadlineJobs {
                 || deadline.leftLeaseIds.size() >= MAX_LEASES
                 || grid.ownership.isPaused(job)
                 || lease.tier == Tier.SPOT
-                || LeaseUse.hasDrawsAfter(lease, nowS)) {
+                || lease.hasDrawsAfter(nowS)) {
             return false;
         }
         Optional<Match> spot = match(job, fallback, Tier.SPOT, DeadlineFallbacks.maxSpotMicros(lease.priceMicros()));
@@ -155,7 +154,7 @@ final class DeadlineJobs {
                 0);
         boolean isSimulated = grid.cluster(fallback.clusterId).simulated;
         try {
-            return Optional.of(rentals.match(
+            return Optional.of(machines.match(
                     job.accountId,
                     demand,
                     fallback.minShare.times(fallback.units),
@@ -202,7 +201,7 @@ final class DeadlineJobs {
         Job job = own.job();
         long leftMicros = Math.max(0, own.budgetLeftMicros() - own.maxCostMicros(lease, grid.nowS()));
         try {
-            Match other = new DeadlineFallbacks(rentals, job, job.wish.within(Amounts.decimal(leftMicros)))
+            Match other = new DeadlineFallbacks(machines, job, job.wish.within(Amounts.decimal(leftMicros)))
                     .pick()
                     .match();
             return job.deadline.leftLeaseIds.size() < MAX_LEASES

@@ -3,7 +3,6 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.Optional;
 import org.calx.fleet.internal.deadline.DeadlineGuard;
-import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
@@ -49,16 +48,8 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
         return job.leaseId == lease.id
                 && (lease.preemptedS > 0 || grid.nowS() >= lease.endS)
                 && (lease.pendingEndS > 0
-                        || lease.preemptedS == 0 && new Extensions(grid, leases).repeatLost(lease)
+                        || lease.preemptedS == 0 && leases.extensions.repeatLost(lease)
                         || !new DeadlineLeases(grid, leases, job).leave(lease));
-    }
-
-    /** Rejects a buyer's change to a lease that the venue manages for a deadline. */
-    static void requireNone(Lease lease) {
-        if (lease.use.hasDeadline) {
-            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " keeps the deadline of job " + lease.use.jobId
-                    + "; cancel the job to end it");
-        }
     }
 
     /** Makes a new lease a job's fallback. */
@@ -127,7 +118,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     void extend(Lease lease) {
         JobDeadline deadline = job.deadline;
         long nowS = grid.nowS();
-        Renewals renewals = new Renewals(grid, leases, new Pricing(grid));
+        RenewalRules renewals = leases.renewals;
         boolean isEarly = lease.id != deadline.fallbackId;
         long endS = Math.min(nowS + MAX_AHEAD_S, lease.endS + affordableS(lease, renewals.priceMicros(lease)));
         endS = Math.min(endS, limitS(job.state == JobState.RUNNING ? deadline.unsavedFromS(job) : nowS));
@@ -141,7 +132,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
                 && renewals.refusal(lease).isEmpty()) {
             deadline.retryS = nowS + RETRY_S;
             fallback().ifPresent(leases.settlement::releaseSurplus);
-            new Extensions(grid, leases).add(lease, new Extend(lease.id, endS, job.wish.maxPrice()), true);
+            leases.extensions.add(lease, new Extend(lease.id, endS, job.wish.maxPrice()), true);
         }
     }
 

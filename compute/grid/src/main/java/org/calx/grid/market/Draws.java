@@ -1,6 +1,5 @@
 package org.calx.grid.market;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Set;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.state.Draw;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
@@ -30,8 +28,8 @@ record Draws(Grid grid, Leases leases) {
         if (lease.origin == Lease.Origin.JOB) {
             update(lease);
         }
-        if (OwnHours.isCommitted(lease) || lease.isOver()) {
-            LeaseUse.neighbours(lease)
+        if (lease.isCommitted() || lease.isOver()) {
+            lease.neighbours()
                     .map(booking -> booking.lease)
                     .filter(other -> other.origin == Lease.Origin.JOB)
                     .distinct()
@@ -44,8 +42,8 @@ record Draws(Grid grid, Leases leases) {
     private void update(Lease lease) {
         OwnHours hours = new OwnHours(grid, lease.accountId, lease.userId, lease.tier);
         if (lease.use.unpaidS == 0
-                && !LeaseUse.hasDrawsAfter(lease, 0)
-                && LeaseUse.neighbours(lease).noneMatch(booking -> hours.mayUse(booking.lease))) {
+                && !lease.hasDrawsAfter(0)
+                && lease.neighbours().noneMatch(booking -> hours.mayUse(booking.lease))) {
             return;
         }
         count(lease);
@@ -61,7 +59,7 @@ record Draws(Grid grid, Leases leases) {
             extend(lease);
             return;
         }
-        if (LeaseUse.hasDrawsAfter(lease, nowS)) {
+        if (lease.hasDrawsAfter(nowS)) {
             // Its hours may have left a failed node, and it follows them before it buys others.
             new Repairs(grid, leases.matcher).repair(lease);
         }
@@ -78,7 +76,7 @@ record Draws(Grid grid, Leases leases) {
             }
         }
         if (lostS < lease.endS) {
-            new Fallbacks(grid, leases).buy(lease, LeaseUse.drawnUntilS(lease, lostS));
+            new Fallbacks(grid, leases).buy(lease, lease.drawnUntilS(lostS));
         }
         if (lease.pendingMicros == 0) {
             extend(lease);
@@ -112,7 +110,7 @@ record Draws(Grid grid, Leases leases) {
         draws.stream()
                 .filter(draw -> old.draws.stream().noneMatch(known -> known.leaseId() == draw.leaseId()))
                 .forEach(draw -> {
-                    note(lease, draw);
+                    grid.note(lease, draw.describe(lease.model));
                     new LostLeases(grid).noteDraw(lease, draw.fromS());
                 });
         leases.settlement.releaseSurplus(lease);
@@ -121,14 +119,6 @@ record Draws(Grid grid, Leases leases) {
             atS = Math.min(placement.drawEdgeAfterS(atS), old.drawEdgeAfterS(atS));
         }
         return atS;
-    }
-
-    /** Records in a lease's history that another pays for it. */
-    void note(Lease lease, Draw draw) {
-        grid.note(
-                lease,
-                "uses " + draw.units() + " " + lease.model + " of lease " + draw.leaseId() + " from "
-                        + Instant.ofEpochSecond(draw.fromS()) + ", which are not billed here");
     }
 
     /** Moves the start of a placement that has not begun to a later time, and frees the hours that it would have drawn before. */
@@ -146,7 +136,7 @@ record Draws(Grid grid, Leases leases) {
                 || free + booked >= placement.units
                         && (placement.lease.renewal == null
                                 ? hasRoomToItsEnd(placement, source, atS)
-                                : Renewals.leftS(placement.lease) > 0)
+                                : placement.lease.budgetLeftS() > 0)
                         && new Fallbacks(grid, leases).obstacle(placement.lease).isEmpty();
     }
 
@@ -189,7 +179,7 @@ record Draws(Grid grid, Leases leases) {
 
     /** Paid hours need no renewal, so the workload also outlasts an outage of the venue. */
     private void extend(Lease lease) {
-        long endS = LeaseUse.drawnUntilS(lease, lease.endS);
+        long endS = lease.drawnUntilS(lease.endS);
         if (goesOn(lease) && endS > lease.endS) {
             leases.prolong(lease, endS);
             if (lease.renewal != null) {

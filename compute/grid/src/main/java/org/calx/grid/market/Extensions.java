@@ -7,7 +7,10 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.money.Bills;
+import org.calx.grid.money.Escrow;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -17,7 +20,7 @@ import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiException;
 
 /** Adds time to leases on their own nodes. */
-record Extensions(Grid grid, Leases leases) {
+record Extensions(Grid grid, Matcher matcher, RenewalRules renewals, LeavingFees fees, Bills bills, LeaseMoney money) {
     /** @param isRenewal whether it is a workload's next hour, which keeps its price and commits to nothing */
     void add(Lease lease, Extend request, boolean isRenewal) {
         if (request.endS() == lease.endS || request.endS() == lease.pendingEndS && lease.pendingEndS > 0) {
@@ -25,25 +28,22 @@ record Extensions(Grid grid, Leases leases) {
         }
         Match added = match(lease, request, isRenewal);
         new UserBudgets(grid).requireOwn(lease);
-        leases.checkBudget(lease.accountId, added.heldMicros());
-        leases.hold(lease, added.heldMicros());
+        bills.checkBudget(lease.accountId, added.heldMicros());
+        hold(lease, added.heldMicros());
         if (lease.origin != Lease.Origin.JOB) {
             new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
         } else if (!isRenewal) {
-            leases.fees.commit(lease, lease.endS, request.endS());
+            fees.commit(lease, lease.endS, request.endS());
         }
-        leases.matcher.running.use(added, lease);
-        lease.pendingEndS = request.endS();
-        if (added.priceMicros() != lease.priceMicros()) {
-            lease.pricesMicros.put(lease.endS, added.priceMicros());
-        }
-        added.placements().forEach(placement -> placement.toS = request.endS());
+        matcher.running.use(added, lease);
+        lease.priceAddedHours(added.priceMicros());
+        lease.requestExtension(added.placements(), request.endS());
     }
 
     Match match(Lease lease, Extend request, boolean isRenewal) {
-        Leases.requireLive(Leases.requireUntransferred(lease));
+        lease.requireUntransferred().requireLive();
         if (!isRenewal) {
-            DeadlineLeases.requireNone(lease);
+            lease.requireNoDeadline();
         }
         if (request.endS() <= lease.endS || request.endS() > grid.nowS() + 2 * Want.MAX_AHEAD_S) {
             throw ApiException.invalid(
@@ -64,12 +64,12 @@ record Extensions(Grid grid, Leases leases) {
             throw GridErrors.WRONG_STATE.because(
                     "a lease that is delivered, resold, bought in or being extended cannot be extended");
         }
-        if (!isRenewal && (lease.use.isOwnHoursOnly || LeaseUse.hasDrawsAfter(lease, grid.nowS()))) {
+        if (!isRenewal && (lease.use.isOwnHoursOnly || lease.hasDrawsAfter(grid.nowS()))) {
             throw GridErrors.WRONG_STATE.because(
                     "lease " + lease.id + " runs on other hours of yours; rent or extend those, and let it renew");
         }
         grid.bars.require(lease, lease.accountId);
-        if (!leases.matcher.sells(cluster, lease.model)) {
+        if (!matcher.sells(cluster, lease.model)) {
             throw GridErrors.NO_CAPACITY.because("the provider of lease " + lease.id + " cannot sell at present");
         }
         if (!placements.stream().allMatch(placement -> placement.node.isOffered(lease.endS, request.endS()))) {
@@ -86,10 +86,8 @@ record Extensions(Grid grid, Leases leases) {
     }
 
     private Match priced(Lease lease, List<Placement> placements, Extend request, boolean isRenewal) {
-        long renewalMicros = lease.renewal != null
-                ? lease.renewal.priceMicros
-                : new Renewals(grid, leases, new Pricing(grid)).priceMicros(lease);
-        Match added = leases.matcher.extension(
+        long renewalMicros = lease.renewal != null ? lease.renewal.priceMicros : renewals.priceMicros(lease);
+        Match added = matcher.extension(
                 lease, placements, request.endS(), Optional.of(renewalMicros).filter(_ -> isRenewal));
         long priceMicros = added.priceMicros();
         if (request.maxPrice()
@@ -103,7 +101,7 @@ record Extensions(Grid grid, Leases leases) {
                 Math.max(priceMicros, Collections.max(lease.pricesMicros.values())),
                 lease.units,
                 request.endS() - lease.startS);
-        if (lease.tier == Tier.GUARANTEED && !leases.matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
+        if (lease.tier == Tier.GUARANTEED && !matcher.hasBond(lease.seller, Matcher.coverMicros(micros))) {
             throw GridErrors.NO_CAPACITY.because("the seller's bond does not cover the added time");
         }
         return added;
@@ -139,10 +137,9 @@ record Extensions(Grid grid, Leases leases) {
         if (lease.origin != Lease.Origin.JOB) {
             new ContractRules(grid).noteCurve(lease, fromS, use.lostEndS);
         }
-        lease.current(fromS).forEach(placement -> placement.toS = use.lostEndS);
-        grid.changed(lease).pendingEndS = use.lostEndS;
+        grid.changed(lease).requestExtension(lease.current(fromS), use.lostEndS);
         grid.actor.set(lease.accountId, lease.userId);
-        leases.hold(lease, lease.valueMicros(fromS, use.lostEndS));
+        hold(lease, lease.valueMicros(fromS, use.lostEndS));
         return true;
     }
 
@@ -150,13 +147,19 @@ record Extensions(Grid grid, Leases leases) {
         LeaseUse use = lease.use;
         return !use.lostPricesMicros.isEmpty()
                 && !lease.current(lease.endS).isEmpty()
-                && LeaseUse.successor(lease).isEmpty()
-                && leases.matcher.canGuarantee(
+                && lease.successor().isEmpty()
+                && matcher.canGuarantee(
                         lease.seller,
                         lease.tier,
                         Amounts.valueMicros(
                                 Collections.max(use.lostPricesMicros.values()),
                                 lease.units,
                                 use.lostEndS - lease.endS));
+    }
+
+    /** Asks the exchange to hold the rent of a lease's new hours, and commits the seller's bond to them. */
+    void hold(Lease lease, long micros) {
+        money.commitBond(lease, Matcher.coverMicros(micros));
+        money.requestHold(Escrow.Kind.LEASE, lease, micros);
     }
 }

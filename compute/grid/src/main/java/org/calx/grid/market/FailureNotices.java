@@ -16,7 +16,7 @@ record FailureNotices(Grid grid) {
         boolean hasFailed = lease.fault != null && nowS - lease.faultS >= MIN_FAULT_S
                 || lease.current(nowS).stream().anyMatch(placement -> placement.node.isDown());
         if (lease.origin != Lease.Origin.JOB && hasFailed != lease.isFailureNotified) {
-            grid.changed(lease).isFailureNotified = hasFailed;
+            grid.changed(lease).markFailureNotified(hasFailed);
             if (hasFailed) {
                 Notice notice =
                         Notice.of(Notice.Topic.RENTAL_ENDING).about(lease.id).inState("machines_failed");

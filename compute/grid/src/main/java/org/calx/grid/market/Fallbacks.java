@@ -3,7 +3,6 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -33,10 +32,10 @@ record Fallbacks(Grid grid, Leases leases) {
             return Optional.of("its provider cannot sell at present");
         }
         if (lease.current(lease.endS).stream()
-                .anyMatch(placement -> !placement.node.isListed(grid.nowS() + Renewals.STEP_S))) {
+                .anyMatch(placement -> !placement.node.isListed(grid.nowS() + Tenancy.STEP_S))) {
             return Optional.of("its provider has unlisted its nodes");
         }
-        return new Renewals(grid, leases, new Pricing(grid)).refusal(lease);
+        return leases.renewals.refusal(lease);
     }
 
     /** Pays for a lease's time from a moment on, or else ends it then. */
@@ -45,7 +44,7 @@ record Fallbacks(Grid grid, Leases leases) {
         if (fromS >= lease.endS) {
             return;
         }
-        long toS = lease.renewal == null ? lease.endS : Math.min(lease.endS, fromS + Renewals.STEP_S);
+        long toS = lease.renewal == null ? lease.endS : Math.min(lease.endS, fromS + Tenancy.STEP_S);
         for (Placement placement : lease.current(fromS)) {
             toS = placement.fitsUntilS(fromS, toS, lease.tier != Tier.SPOT);
         }
@@ -56,10 +55,9 @@ record Fallbacks(Grid grid, Leases leases) {
         leases.cut(lease, fromS);
         if (lease.renewal == null || fromS - grid.nowS() < RENEWAL_S) {
             long endS = toS;
-            obstacle.or(() -> hold(lease, endS))
-                    .ifPresent(reason -> new Renewals(grid, leases, new Pricing(grid)).warn(lease, reason));
+            obstacle.or(() -> hold(lease, endS)).ifPresent(reason -> leases.renewals.warn(lease, reason));
         }
-        lease.committedToS = Math.min(committedToS, lease.endS);
+        lease.commitUntil(committedToS);
         leases.settlement.releaseSurplus(lease);
     }
 
@@ -70,7 +68,7 @@ record Fallbacks(Grid grid, Leases leases) {
         if (roomS == fromS) {
             return Optional.of("its nodes are not free for that time");
         }
-        long toS = renewal == null ? roomS : Math.min(roomS, fromS + Renewals.leftS(lease));
+        long toS = renewal == null ? roomS : Math.min(roomS, fromS + lease.budgetLeftS());
         if (toS == fromS) {
             return Optional.of("its budget of " + Amounts.decimal(renewal.budgetMicros) + " is used up");
         }
@@ -102,29 +100,6 @@ record Fallbacks(Grid grid, Leases leases) {
         return Optional.empty();
     }
 
-    /** Whether a workload's lease has run out only because nobody was there to renew it. */
-    static boolean hasLapsed(Lease lease, long nowS) {
-        return lease.origin == Lease.Origin.JOB
-                && lease.isLive()
-                && lease.endS <= nowS
-                && lease.renewal != null
-                && lease.renewal.problem == null
-                && lease.preemptedS == 0
-                && !lease.use.isInterrupted
-                && !lease.jobs.isEmpty()
-                && Renewals.leftS(lease) > 0;
-    }
-
-    /** Whether such a lease can go on where it is. An older agent would run a job again that had ended meanwhile. */
-    static boolean isResumable(Lease lease, long nowS) {
-        return hasLapsed(lease, nowS)
-                && lease.tier != Tier.GUARANTEED
-                && lease.current(nowS).stream()
-                        .allMatch(placement -> placement.node != null
-                                && placement.costMicros == null
-                                && placement.node.cluster.features.contains(Drawing.FEATURE));
-    }
-
     /** Continues a resumable lease from now, after which it needs a review of its draws. The time between is free. */
     void resume(Lease lease) {
         long nowS = grid.nowS();
@@ -134,6 +109,6 @@ record Fallbacks(Grid grid, Leases leases) {
         lease.pricesMicros.put(lease.endS, 0L);
         lease.pricesMicros.put(nowS, lease.renewal.priceMicros);
         lease.use.unpaidS = nowS;
-        leases.prolong(lease, nowS + Renewals.STEP_S);
+        leases.prolong(lease, nowS + Tenancy.STEP_S);
     }
 }

@@ -38,10 +38,7 @@ public record Faults(Grid grid) {
     private void change(Lease lease, String reason) {
         grid.note(
                 lease, reason == null ? "delivered again" : "not delivered, not billed and free to release: " + reason);
-        if (lease.fault == null) {
-            lease.faultS = grid.nowS();
-        }
-        lease.fault = reason;
+        lease.reportFault(reason, grid.nowS());
         lease.jobs.forEach(job -> grid.changed(job).explain(lease, null));
     }
 }

@@ -228,7 +228,7 @@ final class Fills implements OrderBook.Machines {
                 : nodes(offer).stream()
                         .sorted(Comparator.comparing((Placement placement) -> !suits(placement, grade))
                                 .thenComparing(placement -> placement.node.bookings.stream()
-                                        .anyMatch(booking -> Tenancy.isOccupied(booking.lease, window.startS()))))
+                                        .anyMatch(booking -> booking.lease.isOccupied(window.startS()))))
                         .toList();
     }
 
@@ -244,10 +244,7 @@ final class Fills implements OrderBook.Machines {
             Match match = Slices.match(window.model(), group, priceMicros);
             Lease lease = match.lease(bid.accountId, Lease.Origin.RENT, null);
             new LeaseStates(grid).move(lease, LeaseState.RESERVED);
-            lease.region = bid.region;
-            lease.userId = bid.userId;
-            lease.ownerId = bid.ownerId;
-            lease.isTraded = true;
+            lease.fill(bid);
             leases.journal.fund(PaymentCause.Purpose.RENT, Held.order(bid), Held.rent(lease), match.totalMicros());
             if (offer.isResale) {
                 resell(offer, lease);

@@ -93,7 +93,7 @@ public final class FirmContracts {
         // Leases that have waited for this answer must not wait for a rehearsal's clock too.
         grid.account(contract.accountId).leases.stream()
                 .filter(lease -> lease.isLive() && lease.endS <= grid.nowS())
-                .forEach(lease -> lease.wakeS = 0);
+                .forEach(Lease::wake);
         advance(contract);
     }
 

@@ -210,7 +210,7 @@ public final class Forwards {
         found.ifPresent(match -> {
             Lease lease = match.lease(delivery.buyerAccountId(), Lease.Origin.DELIVERY, key(delivery));
             lease.begin(lease.startS, 0);
-            lease.sourceId = delivery.deliveryId();
+            lease.comeFrom(delivery.deliveryId());
             new LeaseStates(grid).move(lease, LeaseState.RESERVED);
             leases.open(lease);
             grid.note(

@@ -11,7 +11,6 @@ import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IdleFloor;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -138,7 +137,7 @@ record IdleOffers(Grid grid, Leases leases, LeaseBook book) {
 
     /** What nothing uses of a lease throughout an interval. Jobs and logins, also those that will move into it, have all of it. */
     static List<Placement> idle(Grid grid, Lease lease, long fromS, long toS) {
-        boolean isUsed = LeaseUse.neighbours(lease)
+        boolean isUsed = lease.neighbours()
                 .map(booking -> booking.lease)
                 .anyMatch(other -> other.holder() == lease.holder()
                         && other.origin != Lease.Origin.JOB

@@ -253,7 +253,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         int units = instance.isFilesOnly ? 0 : instance.units;
         Tier tier = instance.isFilesOnly ? Tier.STANDARD : instance.tier;
         Want want =
-                new Want(instance.model, units, nowS, nowS + Renewals.STEP_S, tier, GradeClass.C, null, Long.MAX_VALUE);
+                new Want(instance.model, units, nowS, nowS + Tenancy.STEP_S, tier, GradeClass.C, null, Long.MAX_VALUE);
         long priceMicros = instance.isFilesOnly
                 ? 0
                 : node.cluster.prices.containsKey(instance.model)
@@ -270,9 +270,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 requestId,
                 Lease.Origin.JOB,
                 () -> ownFirst(instance, grid.nodes.get(instance.nodeId), instance.priceMicros));
-        lease.instanceId = instance.id;
+        lease.serve(instance);
         if (instance.isFilesOnly) {
-            new FileVisits(grid, grid.nodes.get(instance.nodeId)).count(instance.accountId, Renewals.STEP_S);
+            new FileVisits(grid, grid.nodes.get(instance.nodeId)).count(instance.accountId, Tenancy.STEP_S);
         }
         return lease;
     }
@@ -328,7 +328,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 requestId,
                 Lease.Origin.DISK,
                 () -> new Match(want, node.cluster, List.of(placement), priceMicros, null));
-        disk.instanceId = instance.id;
+        disk.serve(instance);
         instance.leaseIds.add(disk.id);
         return disk;
     }
@@ -363,10 +363,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         long micros = Amounts.valueMicros(priceMicros, disk.units, endS - disk.endS);
         leases.checkBudget(disk.accountId, micros);
         leases.hold(disk, micros);
-        if (priceMicros != disk.priceMicros()) {
-            disk.pricesMicros.put(disk.endS, priceMicros);
-        }
-        disk.pendingEndS = endS;
-        disk.placements.getFirst().toS = endS;
+        disk.priceAddedHours(priceMicros);
+        disk.requestExtension(disk.placements, endS);
     }
 }

@@ -21,7 +21,7 @@ import org.calx.grid.state.Node;
 import org.calx.service.method.ApiException;
 
 /** Picks among the kinds of machines that a job accepts. Changes nothing. */
-record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, Predicate<Cluster> among) {
+record JobChoices(JobMatcher machines, int buyer, Set<String> needs, int nodes, Predicate<Cluster> among) {
     /** Bounds the work for one choice in a market with many kinds of nodes. */
     private static final int MAX_SIZES = 8;
 
@@ -43,7 +43,7 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
                     if (!e.error().equals(GridErrors.NO_CAPACITY)) {
                         throw e;
                     }
-                    (rentals.matcher().isOffered(choice.demand().model()) ? reasons : absences).add(e.reason());
+                    (machines.matcher().isOffered(choice.demand().model()) ? reasons : absences).add(e.reason());
                 }
             }
             if (wish.isOrdered() && !found.isEmpty()) {
@@ -69,13 +69,14 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
             try {
                 return new Picked(
                         demand,
-                        rentals.match(buyer, demand, choice.minimum(), needs, nodes, among.and(JobChoices::hasFabric)));
+                        machines.match(
+                                buyer, demand, choice.minimum(), needs, nodes, among.and(JobChoices::hasFabric)));
             } catch (ApiException none) {
                 // Ethernet is then the best that is free, and the next call says what else is wrong.
-                return new Picked(demand, rentals.match(buyer, demand, choice.minimum(), needs, nodes, among));
+                return new Picked(demand, machines.match(buyer, demand, choice.minimum(), needs, nodes, among));
             }
         }
-        return new Picked(demand, rentals.match(buyer, demand, choice.minimum(), needs, nodes, among));
+        return new Picked(demand, machines.match(buyer, demand, choice.minimum(), needs, nodes, among));
     }
 
     private static boolean hasFabric(Cluster cluster) {
@@ -105,10 +106,10 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
     }
 
     private List<Node> offered(Choice choice) {
-        Grid grid = rentals.grid();
-        String model = rentals.matcher().offeredName(choice.demand().model());
+        Grid grid = machines.grid();
+        String model = machines.matcher().offeredName(choice.demand().model());
         return grid.clusters.open().stream()
-                .filter(cluster -> rentals.matcher().sells(cluster, model)
+                .filter(cluster -> machines.matcher().sells(cluster, model)
                         && grid.providers.serves(cluster, buyer)
                         && among.test(cluster)
                         && Needs.areMetBy(cluster, needs)
@@ -130,17 +131,17 @@ record JobChoices(JobRentals rentals, int buyer, Set<String> needs, int nodes, P
     }
 
     private Optional<Long> totalMicros(Choice choice) {
-        Want want = Want.of(choice.demand(), rentals.grid().nowS());
+        Want want = Want.of(choice.demand(), machines.grid().nowS());
         long durationS = want.toS() - want.fromS();
         if (choice.demand().maxPrice().isPresent()) {
             return Optional.of(
                     Amounts.valueMicros(want.maxPriceMicros(), sizes(choice).getFirst(), durationS));
         }
-        String model = rentals.matcher().offeredName(want.model());
+        String model = machines.matcher().offeredName(want.model());
         return offered(choice).stream()
                 .flatMap(node -> size(choice, node)
                         .map(units -> Amounts.valueMicros(
-                                rentals.matcher()
+                                machines.matcher()
                                         .priceMicros(node.cluster, model, want.tier(), want.fromS(), want.toS()),
                                 units,
                                 durationS))

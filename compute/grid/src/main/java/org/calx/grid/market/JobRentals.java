@@ -1,27 +1,24 @@
 package org.calx.grid.market;
 
 import java.math.BigDecimal;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.calx.grid.api.GridErrors;
+import org.calx.fleet.internal.deadline.DeadlineGuard;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.lost.Reconnects;
-import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.WorkloadStates;
-import org.calx.grid.internal.workloads.FailedStarts;
-import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
@@ -31,7 +28,6 @@ import org.calx.service.method.ApiException;
 
 /** Finds machines for a job among the clusters that can run it: at first, and again after each preemption. */
 public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
-    private static final long RETRY_HOLD_S = 300;
 
     /** A job's best match. @param features what its cluster supports */
     public record Found(Quote quote, Set<String> features) {}
@@ -45,8 +41,9 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
      * @throws ApiException saying why none of the choices is free
      */
     public Optional<Quoted.OwnHours> ownHours(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return own(buyer)
-                .describe(new JobChoices(this, buyer, needs, nodes, among(wish, List.of()))
+        return leases.jobMatcher
+                .own(buyer)
+                .describe(new JobChoices(leases.jobMatcher, buyer, needs, nodes, among(wish, List.of()))
                         .pick(wish)
                         .match());
     }
@@ -57,7 +54,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
      * @throws ApiException saying why none of the choices is free
      */
     public List<String> notes(int buyer, Wish wish, Set<String> needs, int nodes) {
-        Match match = new JobChoices(this, buyer, needs, nodes, among(wish, List.of()))
+        Match match = new JobChoices(leases.jobMatcher, buyer, needs, nodes, among(wish, List.of()))
                 .pick(wish)
                 .match();
         Want want = match.want();
@@ -77,13 +74,15 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 .min(Long::compare)
                 .filter(atS -> atS != Tenancy.NEVER && want.tier() != Tier.SPOT)
                 .map(atS -> Places.describe(atS) + "; if it renews until then, it starts again on other machines");
-        return Stream.concat(own(buyer).describe(match).map(Quoted.OwnHours::describe).stream(), sale.stream())
+        return Stream.concat(
+                        leases.jobMatcher.own(buyer).describe(match).map(Quoted.OwnHours::describe).stream(),
+                        sale.stream())
                 .toList();
     }
 
     /** @throws ApiException saying why none of the choices is free */
     public Picked pick(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return picked(new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).pick(wish));
+        return picked(new JobChoices(leases.jobMatcher, buyer, needs, nodes, among(wish, List.of())).pick(wish));
     }
 
     /** The same for a job that waits. */
@@ -97,7 +96,27 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
      * @throws ApiException unless all can have one
      */
     public Picked quoteDeadline(Job draft, int jobs) {
-        return new DeadlineFallbacks(this, draft, draft.wish).quote(jobs);
+        JobChoices.Picked picked = Collections.max(
+                new DeadlineFallbacks(leases.jobMatcher, draft, draft.wish).pickAll(jobs),
+                Comparator.comparingLong(each -> each.match().totalMicros()));
+        Match match = picked.match();
+        Quote first = match.quote();
+        long quotedS = DeadlineGuard.quotedS(draft.deadline.workS);
+        BigDecimal total = Amounts.decimal(
+                Amounts.valueMicros(match.priceMicros(), match.want().units(), quotedS));
+        return new Picked(
+                Wish.during(picked.demand(), first.startS(), quotedS),
+                new Quote(
+                        first.provider(),
+                        first.region(),
+                        first.grade(),
+                        first.simulated(),
+                        first.nodes(),
+                        first.startS(),
+                        first.endS(),
+                        first.price(),
+                        total),
+                match.cluster().features);
     }
 
     /** The rent that fallbacks would hold together, and the card credit that can pay every one of their providers. */
@@ -111,7 +130,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     public FallbackRent fallbackRent(Job draft, int jobs) {
         long heldMicros = 0;
         long creditMicros = Long.MAX_VALUE;
-        for (JobChoices.Picked picked : new DeadlineFallbacks(this, draft, draft.wish).pickAll(jobs)) {
+        for (JobChoices.Picked picked : new DeadlineFallbacks(leases.jobMatcher, draft, draft.wish).pickAll(jobs)) {
             Match match = picked.match();
             heldMicros += match.heldMicros();
             creditMicros = Math.min(creditMicros, grid.cardCredit.usableMicros(draft.accountId, match.cluster()));
@@ -130,7 +149,8 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     /** What would be held at the start of a job that waits. */
     public BigDecimal held(Job job) {
         Match match = choose(job, job.wish).match();
-        return own(job.accountId)
+        return leases.jobMatcher
+                .own(job.accountId)
                 .describe(match)
                 .map(Quoted.OwnHours::held)
                 .orElse(match.quote().total());
@@ -159,12 +179,12 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     /** Avoids as many of the job's clusters as the market allows. */
     private JobChoices.Picked choose(Job job, Wish wish) {
         if (job.deadline != null) {
-            return new DeadlineFallbacks(this, job, wish).pick();
+            return new DeadlineFallbacks(leases.jobMatcher, job, wish).pick();
         }
         for (int count = job.avoidedClusters.size(); ; count--) {
             try {
                 return new JobChoices(
-                                this,
+                                leases.jobMatcher,
                                 job.accountId,
                                 job.needs,
                                 job.nodes,
@@ -180,22 +200,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
 
     /** The most that a job that waits should cost; empty if it names no price and nobody lists such machines. */
     public Optional<BigDecimal> waitingTotal(int buyer, Wish wish, Set<String> needs, int nodes) {
-        return new JobChoices(this, buyer, needs, nodes, among(wish, List.of())).waitingTotal(wish);
-    }
-
-    /** Sends a job back to the queue from which it came, since the money for its lease is not held. */
-    void requeue(Lease lease, String reason) {
-        if (lease.use.hasDeadline && !lease.jobs.isEmpty()) {
-            new DeadlineLeases(grid, leases, lease.jobs.getFirst()).onRejected(lease, reason);
-        }
-        for (Job job : List.copyOf(lease.jobs)) {
-            if (job.wish != null && job.wish.leaseId() == 0) {
-                lease.jobs.remove(job);
-                grid.changed(job).leaseId = 0;
-                job.retryS = grid.nowS() + RETRY_HOLD_S;
-                job.message = reason;
-            }
-        }
+        return new JobChoices(leases.jobMatcher, buyer, needs, nodes, among(wish, List.of())).waitingTotal(wish);
     }
 
     /** @param nodes how many nodes must share the machines equally; 0 for any layout */
@@ -214,29 +219,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
     }
 
     private Match match(int buyer, Demand demand, Set<String> needs, int nodes) {
-        return match(buyer, demand, Shape.ANY, needs, nodes, _ -> true);
-    }
-
-    Match match(int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
-        Shape shape = minimum.and(needs);
-        return own(buyer)
-                .orMarket(
-                        demand,
-                        shape,
-                        nodes,
-                        among.and(cluster -> Needs.areMetBy(cluster, needs)),
-                        () -> avoidingFailures(
-                                buyer, clusters -> onMarket(buyer, demand, shape, needs, nodes, among.and(clusters))));
-    }
-
-    private Match avoidingFailures(int buyer, Function<Predicate<Cluster>, Match> search) {
-        Predicate<Cluster> hasFailed = cluster -> new FailedStarts(grid).isAvoided(buyer, cluster);
-        Match best = search.apply(_ -> true);
-        try {
-            return hasFailed.test(best.cluster()) ? search.apply(hasFailed.negate()) : best;
-        } catch (ApiException noOther) {
-            return best;
-        }
+        return leases.jobMatcher.match(buyer, demand, Shape.ANY, needs, nodes, _ -> true);
     }
 
     /** What workloads may do with leases. */
@@ -244,85 +227,9 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         return leases;
     }
 
-    private OwnMatcher own(int buyer) {
-        return new OwnMatcher(grid, matcher, buyer, grid.actor.userOf(buyer));
-    }
-
-    private Match onMarket(
-            int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
-        Match match = matcher.match(
-                demand,
-                minimum,
-                Matcher.Sources.FREE_NODES,
-                among.and(cluster -> grid.providers.serves(cluster, buyer)));
-        if (Needs.areMetBy(match.cluster(), needs) && hasLayout(match, nodes)) {
-            return match;
-        }
-        boolean isLayout = Needs.areMetBy(match.cluster(), needs)
-                || grid.clusters.open().stream()
-                        .anyMatch(cluster -> Needs.areMetBy(cluster, needs)
-                                && matcher.sells(cluster, match.want().model())
-                                && !hasNodes(cluster, demand.model(), demand.gpus(), nodes));
-        String reason = isLayout
-                ? "no cluster has " + nodes + " nodes with " + demand.gpus() / nodes + " " + demand.model()
-                        + " each free; a job on several nodes rents them whole"
-                : "no cluster with such machines free " + lacking(match.cluster(), needs);
-        Match other;
-        try {
-            other = matcher.match(
-                    demand,
-                    minimum,
-                    Matcher.Sources.FREE_NODES,
-                    cluster -> among.test(cluster)
-                            && suits(cluster, buyer, needs)
-                            && hasNodes(cluster, demand.model(), demand.gpus(), nodes));
-        } catch (ApiException none) {
-            throw GridErrors.NO_CAPACITY.because(reason);
-        }
-        if (!hasLayout(other, nodes)) {
-            throw GridErrors.NO_CAPACITY.because(reason);
-        }
-        return other;
-    }
-
     /** What a cluster cannot do, as the end of a sentence. */
     public static String lacking(Cluster cluster, Set<String> needs) {
-        return needs.stream()
-                .filter(need -> !Needs.isOfNode(need) && !cluster.features.contains(need))
-                .map(need -> switch (need) {
-                    case Syncing.IMAGE -> "runs buyers' images";
-                    case Batching.SHARED_VOLUMES -> "shares volumes, and adds local files to them";
-                    case Syncing.OWN_KERNEL -> "gives each tenant its own kernel";
-                    case Syncing.S3 -> "moves data to and from S3";
-                    case Syncing.ENTRY_POINT -> "runs an image's entry point";
-                    case Syncing.PORTS -> "gives ports URLs";
-                    case Syncing.VOLUMES -> "keeps volumes";
-                    case Syncing.NETWORK -> "lets jobs reach the internet (unless its file says network: false)";
-                    case Syncing.FILES -> "returns outputs and takes large folders";
-                    default -> "gives jobs their nodes' addresses";
-                })
-                .collect(Collectors.joining(" and "));
-    }
-
-    private boolean suits(Cluster cluster, int buyer, Set<String> needs) {
-        return grid.providers.serves(cluster, buyer) && Needs.areMetBy(cluster, needs);
-    }
-
-    private boolean hasNodes(Cluster cluster, String model, int units, int nodes) {
-        return nodes == 0
-                || cluster.nodes.values().stream()
-                        .anyMatch(node ->
-                                grid.runtime.underlyings().accelerators().same(node.spec.model(), model)
-                                        && (nodes == 1
-                                                ? node.spec.units() >= units
-                                                : node.spec.units() * nodes == units));
-    }
-
-    private static boolean hasLayout(Match match, int nodes) {
-        return nodes == 0
-                || match.placements().stream()
-                        .allMatch(placement ->
-                                placement.units * nodes == match.want().units());
+        return JobMatcher.lacking(cluster, needs);
     }
 
     /** Gives a preempted lease machines for the time that it had left, at no more than its price, once its job's checkpoint is in. */
@@ -349,18 +256,15 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                         rest,
                         Matcher.Sources.FREE_NODES,
                         cluster -> cluster.simulated == old.simulated
-                                && suits(cluster, lease.accountId, job.needs)
+                                && leases.jobMatcher.suits(cluster, lease.accountId, job.needs)
                                 && job.allows(grid, cluster)
-                                && hasNodes(cluster, lease.model, lease.units, job.nodes))
-                .filter(match -> hasLayout(match, job.nodes))
+                                && leases.jobMatcher.hasNodes(cluster, lease.model, lease.units, job.nodes))
+                .filter(match -> JobMatcher.hasLayout(match, job.nodes))
                 .ifPresent(match -> {
                     grid.note(lease, "resumed on " + match.cluster().name);
-                    lease.preemptedS = 0;
-                    lease.endS = rest.toS();
-                    lease.clusterId = match.cluster().id;
+                    lease.resume(match.placements());
                     for (Placement placement : match.placements()) {
                         placement.costMicros = match.priceMicros();
-                        lease.placements.add(placement);
                         grid.book(lease, placement);
                     }
                     new WorkloadStates(grid).restart(job, "starts again after a preemption");

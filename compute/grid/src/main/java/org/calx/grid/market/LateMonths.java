@@ -48,7 +48,7 @@ record LateMonths(Grid grid) {
         return Optional.ofNullable(grid.contracts.get(lease.contract()))
                 .filter(contract -> contract.hasUnpaidMonths()
                         && lease.isLive()
-                        && OwnHours.isCommitted(lease)
+                        && lease.isCommitted()
                         && lease.accountId == contract.accountId
                         && lease.holder() == contract.accountId);
     }

@@ -80,10 +80,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         long fromS = bought.startS;
         long toS = bought.endS;
         long paidMicros = priceAt(grid.changed(sold), fromS);
-        bought.origin = Lease.Origin.RESALE;
-        bought.seller = sold.accountId;
-        bought.sourceId = sold.id;
-        bought.contractId = sold.contract();
+        bought.buyFrom(sold.accountId, sold);
         bought.placements.stream()
                 .filter(placement -> placement.costMicros == null)
                 .forEach(placement -> placement.costMicros = paidMicros);
@@ -132,17 +129,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
                 Slices.match(whole.model, placements, priceAt(whole, fromS)).lease(whole.accountId, whole.origin, null);
         part.pricesMicros.putAll(whole.pricesMicros.subMap(fromS, part.endS));
         new LeaseStates(grid).move(part, LeaseState.RESERVED);
-        part.grade = whole.grade;
-        part.region = whole.region;
-        part.seller = whole.seller;
-        part.sourceId = whole.sourceId;
-        part.contractId = whole.contract();
-        part.userId = whole.userId;
-        part.ownerId = whole.ownerId;
-        part.isShared = whole.isShared;
-        part.idleLimitS = whole.idleLimitS;
-        part.isTraded = whole.isTraded;
-        part.allInMicros = whole.allInMicros;
+        part.splitFrom(whole);
         leases.journal.leases().fundPart(whole, part);
         if (whole.origin == Lease.Origin.RESALE) {
             leases.journal.leases().splitCovers(whole, part);

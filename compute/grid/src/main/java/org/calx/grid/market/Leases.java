@@ -2,7 +2,6 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -20,7 +19,6 @@ import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.Commission;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.BookTrades;
@@ -30,11 +28,9 @@ import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Placement;
 import org.calx.model.RejectReason;
 import org.calx.service.method.ApiException;
 
@@ -49,7 +45,10 @@ public final class Leases implements Hours {
     final Settlement settlement;
     private final Bills bills;
     private final LeaseMoney money;
-    final LeavingFees fees;
+    private final LeavingFees fees;
+    final RenewalRules renewals;
+    final Extensions extensions;
+    final JobMatcher jobMatcher;
 
     /** Runs the leases of this grid. */
     public Leases(Grid grid, Matcher matcher, Pricing pricing, Escrow escrow, Settlement settlement, Bills bills) {
@@ -61,6 +60,9 @@ public final class Leases implements Hours {
         this.bills = bills;
         money = journal.leases();
         fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills));
+        renewals = new RenewalRules(grid, pricing);
+        extensions = new Extensions(grid, matcher, renewals, fees, bills, money);
+        jobMatcher = new JobMatcher(grid, matcher);
     }
 
     /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
@@ -71,7 +73,7 @@ public final class Leases implements Hours {
                 requestId,
                 origin,
                 () -> origin == Lease.Origin.JOB
-                        ? new JobRentals(grid, matcher, this).match(buyer, demand, Shape.ANY, Set.of(), 0, _ -> true)
+                        ? jobMatcher.match(buyer, demand, Shape.ANY, Set.of(), 0, _ -> true)
                         : matcher.match(
                                 demand,
                                 origin == Lease.Origin.RENT ? matcher.sources(buyer) : Matcher.Sources.FREE_NODES,
@@ -96,20 +98,17 @@ public final class Leases implements Hours {
             checkLimits(buyer, match.heldMicros());
             Lease lease = match.lease(buyer, origin, key);
             if (match.resold() != null) {
-                lease.origin = Lease.Origin.RESALE;
-                lease.seller = match.resold().accountId;
-                lease.sourceId = match.resold().id;
-                lease.contractId = match.resold().contract();
+                lease.buyFrom(match.resold().accountId, match.resold());
                 lease.placements.clear();
             }
-            lease.use.isOwnHoursOnly = LeaseUse.hasDrawsAfter(lease, 0)
+            lease.use.isOwnHoursOnly = lease.hasDrawsAfter(0)
                     && !new OwnMatcher(grid, matcher, buyer, 0).mayBuy(match.cluster(), match.want());
             open(lease);
             hold(lease, match.heldMicros());
             matcher.running.use(match, lease);
             if (match.resold() != null) {
                 Lease.Resale offer = match.resold().resale;
-                grid.changed(match.resold()).resale = new Lease.Resale(offer.fromS(), offer.priceMicros(), lease.id);
+                grid.changed(match.resold()).offerRest(new Lease.Resale(offer.fromS(), offer.priceMicros(), lease.id));
             }
             return lease;
         });
@@ -127,19 +126,12 @@ public final class Leases implements Hours {
                 .find(leaseId)
                 .filter(found -> found.holder() == accountId)
                 .orElse(null);
-        return lease != null ? lease : requireUntransferred(grid.leases.owned(accountId, leaseId));
+        return lease != null ? lease : grid.leases.owned(accountId, leaseId).requireUntransferred();
     }
 
     /** The lease, if its buyer still holds it. Nobody may shorten or change hours that another account holds. */
     public static Lease requireUntransferred(Lease lease) {
-        if (lease.holder() != lease.accountId) {
-            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " has been transferred to another account");
-        }
-        if (lease.awaitsRent) {
-            throw GridErrors.WRONG_STATE.because(
-                    "lease " + lease.id + " waits for a part of its rent; pay that in first");
-        }
-        return lease;
+        return lease.requireUntransferred();
     }
 
     /** Keeps the request ids of different methods apart. */
@@ -155,7 +147,7 @@ public final class Leases implements Hours {
 
     @Override
     public void renewWithin(Lease lease, long budgetMicros) {
-        new Renewals(grid, this, new Pricing(grid)).enable(lease, Optional.of(budgetMicros));
+        renewals.enable(lease, Optional.of(budgetMicros));
     }
 
     @Override
@@ -178,7 +170,8 @@ public final class Leases implements Hours {
         new ContractRules(grid).bind(lease);
         fees.onOpened(lease);
         new Rentals(grid).record(lease);
-        lease.placements.forEach(placement -> placement.draws.forEach(draw -> new Draws(grid, this).note(lease, draw)));
+        lease.placements.forEach(
+                placement -> placement.draws.forEach(draw -> grid.note(lease, draw.describe(lease.model))));
         if (lease.contractId != 0) {
             grid.sql().update("INSERT INTO lease_part VALUES (?, ?)", lease.contractId, lease.id);
         }
@@ -191,11 +184,10 @@ public final class Leases implements Hours {
     }
 
     void hold(Lease lease, long micros) {
-        money.commitBond(lease, Matcher.coverMicros(micros));
-        money.requestHold(Escrow.Kind.LEASE, lease, micros);
+        extensions.hold(lease, micros);
     }
 
-    /** Takes the exchange's answer to a hold. @return the lease if that was its first, and it is now paid for */
+    /** Takes the exchange's answer to a hold. @return the lease if that was its first */
     Optional<Lease> onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.changed(grid.leases.find(hold.reference()).orElseThrow());
         boolean accepted = reason == RejectReason.NONE;
@@ -206,16 +198,11 @@ public final class Leases implements Hours {
             lease.use.failedPurchaseS = lease.use.unpaidS == 0 ? lease.use.failedPurchaseS : grid.nowS();
         }
         if (lease.state == LeaseState.PENDING) {
-            if (!accepted) {
-                String why = "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text()
-                        + grid.cardCredit.whyNotPaid(lease, hold.micros());
-                new JobRentals(grid, matcher, this).requeue(lease, why);
-                reject(lease, why);
-            }
+
             return Optional.of(lease);
         }
         if (accepted && lease.pendingEndS > 0) {
-            lease.endS = lease.pendingEndS;
+            lease.confirmExtension();
             grid.note(lease, "extended to " + Instant.ofEpochSecond(lease.endS));
         } else if (!accepted) {
             money.commitBond(lease, -Math.min(Settlement.freeCoverMicros(lease), Matcher.coverMicros(hold.micros())));
@@ -225,7 +212,6 @@ public final class Leases implements Hours {
         } else if (lease.isOpen()) {
             settlement.releaseSurplus(lease);
         }
-        lease.pendingEndS = 0;
         return Optional.empty();
     }
 
@@ -238,17 +224,17 @@ public final class Leases implements Hours {
 
     /** Adds time on the same nodes, at today's price. */
     public void extend(Lease lease, Extend request) {
-        new Extensions(grid, this).add(lease, request, false);
+        extensions.add(lease, request, false);
     }
 
     /** What {@link #extend} would cost. */
     public Quote quoteExtension(Lease lease, Extend request) {
-        return new Extensions(grid, this).match(lease, request, false).quote();
+        return extensions.match(lease, request, false).quote();
     }
 
     /** The same with the commission and the cost of leaving. */
     public Quoted.Quote quoteExtensionTerms(Lease lease, Extend request) {
-        Match added = new Extensions(grid, this).match(lease, request, false);
+        Match added = extensions.match(lease, request, false);
         return new Quoted.Quote(
                 added.quote(),
                 Commission.of(grid.sql(), lease.contract()).quoted(),
@@ -258,8 +244,7 @@ public final class Leases implements Hours {
 
     /** From when the hours of a job that is booked now cost the release fee; {@link Long#MAX_VALUE} for never. */
     public static long jobCommitsFromS(Grid grid, long startS) {
-        long fromS = startS > grid.nowS() + Tenancy.NOTICE_S ? startS : grid.nowS() + Renewals.FIXED_PRICE_S;
-        return grid.hasFirmLeases ? fromS : Long.MAX_VALUE;
+        return LeavingFees.jobCommitsFromS(grid, startS);
     }
 
     /** Gives the machines back. */
@@ -268,14 +253,14 @@ public final class Leases implements Hours {
         if (lease.isOver()) {
             return;
         }
-        requireLive(requireUntransferred(lease));
+        lease.requireUntransferred().requireLive();
         if (lease.origin == Lease.Origin.DELIVERY) {
             throw GridErrors.WRONG_STATE.because(
                     "the hours of a forward cannot be released; give them to another account with transfer_lease, or ask the operator to end delivery "
                             + lease.sourceId + ", which costs you its penalty and any fall of the index");
         }
         if (lease.jobs.isEmpty() && grid.jobs.get(lease.use.jobId) != null) {
-            DeadlineLeases.requireNone(lease);
+            lease.requireNoDeadline();
         }
         new ContractRules(grid).requireReleasable(lease);
 
@@ -290,19 +275,6 @@ public final class Leases implements Hours {
     /** What {@link #release} costs now. */
     public long releaseFeeMicros(Lease lease) {
         return fees.feeMicros(lease);
-    }
-
-    static void requireLive(Lease lease) {
-        if (lease.origin == Lease.Origin.DISK) {
-            throw GridErrors.WRONG_STATE.because(
-                    "lease " + lease.id + " is an instance's disk; stop or delete the instance");
-        }
-        if (!lease.isLive() || lease.origin == Lease.Origin.AUCTION) {
-            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " is "
-                    + (lease.isLive()
-                            ? "on auction, or set aside for an offer or a forward"
-                            : lease.state.name().toLowerCase(Locale.ROOT)));
-        }
     }
 
     /** Keeps the nodes of a match off the market. */
@@ -333,29 +305,12 @@ public final class Leases implements Hours {
 
     /** Moves the end to a later time on the same nodes. The caller sees to its rent. */
     void prolong(Lease lease, long endS) {
-        // The newest first, since a node that was replaced in this second ends then too.
-        List<Placement> last = lease.placements.reversed().stream()
-                .filter(placement -> placement.toS == lease.endS)
-                .toList();
-        int units = 0;
-        for (Placement placement : last) {
-            units += placement.units;
-            if (units <= lease.units) {
-                placement.toS = endS;
-                placement.node.bookings.remove(placement);
-                grid.book(lease, placement);
-            }
-        }
-        grid.changed(lease).endS = endS;
+        grid.changed(lease).prolong(endS, placement -> grid.book(lease, placement));
     }
 
     /** Moves the end to an earlier time, and drops an extension that waits for its money. */
     void cut(Lease lease, long endS) {
-        grid.changed(lease).endS = endS;
-        lease.committedToS = Math.min(lease.committedToS, endS);
-        lease.pendingEndS = 0;
-        lease.pricesMicros.tailMap(Math.max(endS, lease.startS + 1)).clear();
-        lease.placements.forEach(placement -> placement.cut(endS, grid.nowS()));
+        grid.changed(lease).cut(endS, grid.nowS());
     }
 
     private void stop(Lease lease, LeaseState state, String reason) {
@@ -364,7 +319,7 @@ public final class Leases implements Hours {
         if (state == LeaseState.REJECTED || lease.origin == Lease.Origin.JOB) {
             matcher.running.giveBack(lease);
         }
-        lease.resale = null;
+        lease.offerRest(null);
         grid.resales.remove(lease);
         for (Job job : List.copyOf(lease.jobs)) {
             grid.finish(

@@ -21,18 +21,17 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
     /** A job commits to what no renewing workload gets for free: a start beyond the notice, or a price beyond the fixed time. */
     void onOpened(Lease lease) {
         if (lease.origin == Lease.Origin.JOB) {
-            commit(lease, Leases.jobCommitsFromS(grid, lease.startS), lease.endS);
+            commit(lease, jobCommitsFromS(grid, lease.startS), lease.endS);
         }
     }
 
     /** Binds both sides to the last hours of a workload's own lease. */
     void commit(Lease lease, long fromS, long toS) {
         if (lease.tier != Tier.SPOT && fromS < toS) {
-            if (lease.committedToS <= Math.max(grid.nowS(), lease.committedFromS)) {
-                lease.committedFromS = fromS;
+            grid.changed(lease).commit(fromS, toS, grid.nowS());
+            if (grid.hasFirmLeases) {
+                lease.bindProvider();
             }
-            grid.changed(lease).committedToS = toS;
-            lease.isFirm |= grid.hasFirmLeases;
             new ContractRules(grid).noteCurve(lease, fromS, toS);
         }
     }
@@ -71,7 +70,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
             settlement.payFee(lease, feeMicros(lease), fromS(lease), toS(lease));
             damages.onReleased(lease, isExcused(lease));
         }
-        grid.changed(lease).committedToS = 0;
+        grid.changed(lease).commitUntil(0);
     }
 
     private boolean isOwed(Lease lease) {
@@ -107,5 +106,10 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
                 || lease.placements.stream()
                         .anyMatch(each ->
                                 each.node != null && each.node.hasMaintenance(Math.max(nowS, each.fromS), each.toS));
+    }
+
+    static long jobCommitsFromS(Grid grid, long startS) {
+        long fromS = startS > grid.nowS() + Tenancy.NOTICE_S ? startS : grid.nowS() + Tenancy.FIXED_PRICE_S;
+        return grid.hasFirmLeases ? fromS : Long.MAX_VALUE;
     }
 }

@@ -46,6 +46,12 @@ public final class Lifecycle {
     /** Takes the exchange's answer to the hold of a lease. A bid that is paid for waits for its auction. */
     public void onHold(Escrow.Movement hold, RejectReason reason) {
         leases.onHold(hold, reason).ifPresent(lease -> {
+            if (reason != RejectReason.NONE) {
+                String why = "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text()
+                        + grid.cardCredit.whyNotPaid(lease, hold.micros());
+                new Requeues(grid, leases).onRejected(lease, why);
+                leases.reject(lease, why);
+            }
             if (lease.offerId != 0) {
                 if (lease.state == LeaseState.PENDING
                         && !leases.matcher.standing().take(lease)) {
@@ -60,7 +66,7 @@ public final class Lifecycle {
                 leases.reject(lease, "its job was cancelled");
             }
             if (lease.state == LeaseState.RESERVED) {
-                lease.wakeS = advance(lease);
+                lease.wakeAt(advance(lease));
             }
         });
     }
@@ -75,7 +81,7 @@ public final class Lifecycle {
                 .toList();
         if (!due.isEmpty()) {
             grid.transact(() -> {
-                due.stream().filter(Lease::isOpen).forEach(lease -> lease.wakeS = advance(lease));
+                due.stream().filter(Lease::isOpen).forEach(lease -> lease.wakeAt(advance(lease)));
                 return null;
             });
         }
@@ -122,7 +128,7 @@ public final class Lifecycle {
             return Math.min(new DiskGrace(grid).wakeS(lease), settlement.advance(lease));
         }
         if (lease.preemptedS > 0) {
-            repairs.resume(lease, leases);
+            new JobRentals(grid, leases.matcher, leases).resume(lease);
             return Math.min(settlement.advance(lease), nowS + RETRY_RESUME_S);
         }
         long wakeS = repairs.repair(lease) && lease.use.unpaidS == 0
@@ -151,11 +157,11 @@ public final class Lifecycle {
             // Its end has passed during an outage, and the exchange has yet to answer its extension.
             return false;
         }
-        if (new Extensions(grid, leases).repeatLost(lease)) {
+        if (leases.extensions.repeatLost(lease)) {
             return false;
         }
         Draws draws = new Draws(grid, leases);
-        if (Fallbacks.isResumable(lease, grid.nowS())) {
+        if (lease.isResumable(grid.nowS())) {
             // A contract's month may have become due meanwhile, and be about to pay for it.
             if (lease.pendingEndS > 0
                     || lease.pendingMicros > 0
@@ -177,7 +183,7 @@ public final class Lifecycle {
         grid.changed(lease).use.hasExpired = true;
         leases.end(lease, "ended");
         // In this transaction, so that no plan lacks its jobs.
-        next.ifPresent(found -> found.wakeS = advance(found));
+        next.ifPresent(found -> found.wakeAt(advance(found)));
         draws.review(lease);
         return true;
     }

@@ -70,8 +70,7 @@ record Match(Want want, Cluster cluster, List<Placement> placements, long priceM
         lease.grade = grade();
         lease.clusterId = cluster.id;
         lease.seller = cluster.accountId;
-        lease.begin(want.fromS(), priceMicros);
-        lease.endS = want.toS();
+        lease.begin(want.fromS(), want.toS(), priceMicros);
         if (offer == null || offer.order.isRunning) {
             lease.placements.addAll(placements);
         } else {

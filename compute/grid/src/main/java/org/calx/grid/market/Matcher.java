@@ -47,7 +47,7 @@ public final class Matcher {
     final RunningOffers running;
 
     private boolean isDelivering;
-    private BookRentals standing;
+    private StandingOffers standing;
 
     /** @param offer null unless the price is that of a running offer */
     private record Ask(Cluster cluster, long priceMicros, Match.Offer offer) {}
@@ -160,7 +160,7 @@ public final class Matcher {
                                 .flatMap(book -> book.best(want, sources == Sources.ALL, admits).stream()),
                         grid.resales.stream()
                                 .filter(lease -> sources == Sources.ALL && admits.test(grid.cluster(lease.clusterId)))
-                                .flatMap(lease -> Resales.match(grid, lease, want).stream()));
+                                .flatMap(lease -> Slices.matchResale(grid, lease, want).stream()));
         // Offered hours can move to the buyer's workload only within their cluster.
         Optional<Cluster> home = direct.filter(match -> Packing.effect(match, grid) == Packing.Effect.JOINS)
                 .filter(match -> match.priceMicros() <= paidMicros(want).getOrDefault(match.cluster().id, 0L))
@@ -170,11 +170,11 @@ public final class Matcher {
     }
 
     /** Makes rentals see the lease book. */
-    void include(BookRentals book) {
+    void include(StandingOffers book) {
         standing = book;
     }
 
-    BookRentals standing() {
+    StandingOffers standing() {
         return standing;
     }
 
@@ -227,7 +227,7 @@ public final class Matcher {
         Account buyer = grid.accounts.get(want.purpose().accountId());
         long nowS = grid.nowS();
         for (Lease lease : buyer == null ? Set.<Lease>of() : buyer.leases) {
-            if (want.purpose().isWorkload() ? lease.startS > nowS : Tenancy.isOccupied(lease, nowS)) {
+            if (want.purpose().isWorkload() ? lease.startS > nowS : lease.isOccupied(nowS)) {
                 micros.merge(lease.clusterId, want.purpose().isWorkload() ? 0 : lease.priceMicros(), Math::max);
             }
         }

@@ -3,11 +3,9 @@ package org.calx.grid.market;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -33,9 +31,6 @@ import org.calx.grid.state.Placement;
  */
 record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
 
-    private static final Set<Lease.Origin> COMMITTED = EnumSet.of(
-            Lease.Origin.RENT, Lease.Origin.BID, Lease.Origin.RESALE, Lease.Origin.HEDGE, Lease.Origin.DELIVERY);
-
     /** What a workload may have of a booking, before other workloads' draws. */
     private record Source(Placement booking, int units, long toS, long budgetPriceMicros) {}
 
@@ -53,15 +48,10 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
         return workload != Tier.GUARANTEED || hours == Tier.GUARANTEED;
     }
 
-    /** Whether a lease is paid whether or not anything runs on it, and nobody can preempt it. */
-    static boolean isCommitted(Lease lease) {
-        return COMMITTED.contains(lease.origin) && lease.tier != Tier.SPOT;
-    }
-
     boolean mayUse(Lease lease) {
         return lease.holder() == accountId
                 && lease.isLive()
-                && isCommitted(lease)
+                && lease.isCommitted()
                 && suits(lease.tier, tier)
                 && (lease.accountId != accountId || grid.ownership.mayEnter(lease, userId));
     }

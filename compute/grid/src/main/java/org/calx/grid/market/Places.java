@@ -58,7 +58,7 @@ record Places(Grid grid, Matcher matcher) {
         long nowS = grid.nowS();
         List<Node> homes = Stream.ofNullable(buyer)
                 .flatMap(account -> account.leases.stream())
-                .filter(lease -> lease.clusterId == placement.clusterId && Tenancy.isOccupied(lease, nowS))
+                .filter(lease -> lease.clusterId == placement.clusterId && lease.isOccupied(nowS))
                 .flatMap(lease -> lease.current(nowS).stream())
                 .map(each -> each.node)
                 .distinct()

@@ -105,7 +105,7 @@ public final class Plans {
                 .filter(lease -> lease.isLive()
                         && lease.origin != Lease.Origin.AUCTION
                         && lease.preemptedS == 0
-                        && LeaseUse.placeStartS(lease) <= nowS + Lifecycle.LEAD_S)
+                        && lease.placeStartS() <= nowS + Lifecycle.LEAD_S)
                 // A later part that was resold whole must not take its place's running hours with it.
                 .filter(lease -> lease.startS < lease.endS || lease.startS <= nowS)
                 .sorted(Comparator.comparingLong(lease -> lease.startS))
@@ -141,7 +141,7 @@ public final class Plans {
 
     /** Until when the agent must keep a place whose last lease this is. */
     private long endS(Lease lease, long nowS) {
-        if (Fallbacks.isResumable(lease, nowS)) {
+        if (lease.isResumable(nowS)) {
             // While the exchange does not answer, nobody would pay for hours beyond those that are requested.
             return (lease.pendingMicros > 0 ? Math.min(nowS, Math.max(lease.endS, lease.pendingEndS)) : nowS) + LAG_S;
         }
@@ -225,7 +225,7 @@ public final class Plans {
                 tenant,
                 lease.model,
                 lease.slots(nowS),
-                LeaseUse.placeStartS(lease),
+                lease.placeStartS(),
                 endS(place.getLast(), nowS),
                 lease.tier == Tier.SPOT,
                 lease.origin == Lease.Origin.JOB && lease.use.placeId == 0

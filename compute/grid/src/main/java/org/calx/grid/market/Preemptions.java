@@ -40,14 +40,12 @@ record Preemptions(Grid grid, Leases leases) {
         Notice notice = Notice.of(Notice.Topic.PREEMPTION).about(lease.id);
         Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
         if (lease.jobs.stream().noneMatch(job -> job.isRequeued)) {
-            lease.use.isInterrupted = Renewals.leftS(lease) >= Renewals.STEP_S;
+            lease.use.isInterrupted = lease.budgetLeftS() >= Tenancy.STEP_S;
             leases.end(lease, "preempted");
             return;
         }
         grid.note(lease, "preempted; it is not billed until it has machines again");
-        lease.preemptedS = grid.nowS();
-        lease.fault = null;
-        lease.placements.forEach(placement -> placement.cut(grid.nowS(), grid.nowS()));
+        lease.preempt(grid.nowS());
         for (Job job : lease.jobs) {
             new WorkloadStates(grid)
                     .interrupt(job, "preempted; it starts again when spot machines are free at its price");

@@ -300,7 +300,7 @@ public final class Registry {
         }
         node.state = state;
         if (node.isDown() && !wasDown) {
-            node.bookings.forEach(booking -> booking.lease.wakeS = 0);
+            node.bookings.forEach(booking -> booking.lease.wake());
         }
     }
 

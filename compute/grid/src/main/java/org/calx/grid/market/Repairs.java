@@ -83,7 +83,6 @@ public final class Repairs {
             grid.note(lease, "follows its account's hours to " + match.cluster().name);
             match.placements().forEach(placement -> placement.costMicros = lease.priceMicros());
             move(lease, lease.current(grid.nowS()), match.placements());
-            lease.clusterId = match.cluster().id;
             lease.use.isOwnHoursOnly = true;
         });
         return found.isPresent();
@@ -95,11 +94,6 @@ public final class Repairs {
                 && lease.jobs.stream().allMatch(job -> Needs.areMetBy(cluster, job.needs) && job.allows(grid, cluster));
     }
 
-    /** Looks for machines for a preempted lease. */
-    void resume(Lease lease, Leases leases) {
-        new JobRentals(grid, matcher, leases).resume(lease);
-    }
-
     private void noteOnce(Lease lease, String text) {
         if (lease.tier != Tier.GUARANTEED
                 && lease.notes.stream().noneMatch(note -> note.text().equals(text))) {
@@ -109,7 +103,7 @@ public final class Repairs {
 
     /** Swaps one node, or all, for others of the same cluster. @throws ApiException if any of them cannot be swapped */
     public void replace(Lease lease, Optional<String> nodeName) {
-        Leases.requireLive(lease);
+        lease.requireLive();
         List<Placement> chosen = lease.current(grid.nowS()).stream()
                 .filter(placement -> nodeName.map(placement.nodeName::equals).orElse(true))
                 .toList();
@@ -199,16 +193,13 @@ public final class Repairs {
                             + " at the seller's cost");
             match.placements().forEach(placement -> placement.costMicros = match.priceMicros());
             move(lease, lease.current(grid.nowS()), match.placements());
-            lease.clusterId = match.cluster().id;
             grid.announce(lease, ActivityKind.BOUGHT_IN);
         });
         return found.isPresent();
     }
 
     private void move(Lease lease, List<Placement> from, List<Placement> to) {
-        from.forEach(placement -> placement.cut(grid.nowS(), grid.nowS()));
-        lease.fault = null;
-        lease.placements.addAll(to);
+        lease.move(from, to, grid.nowS());
         to.forEach(placement -> grid.book(lease, placement));
         for (Job job : lease.jobs) {
             if (lease.state == LeaseState.RUNNING) {

@@ -19,24 +19,26 @@ record Requeues(Grid grid, Leases leases) {
     /** How long its provider has to deliver its checkpoint. */
     private static final long DELIVERY_S = Amounts.HOUR_S;
 
+    private static final long RETRY_HOLD_S = 300;
+
     /** Whether a workload that could pay ends only for want of its nodes: they are sold, broken or in maintenance, or the venue was away. */
     static boolean isInterrupted(Lease lease, long nowS) {
         return lease.origin == Lease.Origin.JOB
                 && lease.renewal != null
-                && Renewals.leftS(lease) >= Renewals.STEP_S
+                && lease.budgetLeftS() >= Tenancy.STEP_S
                 && (lease.preemptedS > 0
                         || lease.isDisplaced()
                         || lease.renewal.wasNodeDown
-                        || Fallbacks.hasLapsed(lease, nowS)
+                        || lease.hasLapsed(nowS)
                         || lease.current(lease.endS).stream()
                                 .anyMatch(placement -> placement.node != null
                                         && (placement.node.isDown()
                                                 // One that was resumed or bought in cannot renew where it is.
                                                 || placement.costMicros != null
-                                                || placement.node.hasMaintenance(nowS, nowS + Renewals.STEP_S)
+                                                || placement.node.hasMaintenance(nowS, nowS + Tenancy.STEP_S)
                                                 || placement.fitsUntilS(
-                                                                nowS, nowS + Renewals.STEP_S, lease.tier != Tier.SPOT)
-                                                        < nowS + Renewals.STEP_S)));
+                                                                nowS, nowS + Tenancy.STEP_S, lease.tier != Tier.SPOT)
+                                                        < nowS + Tenancy.STEP_S)));
     }
 
     /**
@@ -70,7 +72,7 @@ record Requeues(Grid grid, Leases leases) {
         lease.jobs.remove(job);
         job.leaseId = 0;
         job.wish = wish(lease, job);
-        job.budgetMicros = Renewals.leftMicros(lease);
+        job.budgetMicros = lease.budgetLeftMicros();
         job.earlierMicros += lease.billedMicros + Accruals.micros(lease);
         job.submittedS = nowS;
         job.retryS = nowS;
@@ -101,5 +103,20 @@ record Requeues(Grid grid, Leases leases) {
                 false,
                 0,
                 job.providers);
+    }
+
+    /** Sends a job back to the queue from which it came, since the money for its lease is not held. */
+    void onRejected(Lease lease, String reason) {
+        if (lease.use.hasDeadline && !lease.jobs.isEmpty()) {
+            new DeadlineLeases(grid, leases, lease.jobs.getFirst()).onRejected(lease, reason);
+        }
+        for (Job job : List.copyOf(lease.jobs)) {
+            if (job.wish != null && job.wish.leaseId() == 0) {
+                lease.jobs.remove(job);
+                grid.changed(job).leaseId = 0;
+                job.retryS = grid.nowS() + RETRY_HOLD_S;
+                job.message = reason;
+            }
+        }
     }
 }

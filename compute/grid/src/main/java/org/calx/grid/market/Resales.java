@@ -18,10 +18,8 @@ import org.calx.grid.internal.state.IdleFloor;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiException;
 
 /**
@@ -66,13 +64,14 @@ public final class Resales {
         return book().idle.get(accountId, leaseId);
     }
 
+    /** The released constructor does not take the book. */
     private LeaseBook book() {
-        return leases.matcher.standing().book();
+        return ((BookRentals) leases.matcher.standing()).book();
     }
 
     /** Makes, changes or withdraws the offer. The machines stay the lease's until somebody buys. */
     public void offer(Lease lease, Resell request) {
-        Leases.requireLive(Leases.requireUntransferred(lease));
+        lease.requireUntransferred().requireLive();
         if (lease.tier != Tier.STANDARD
                 || lease.origin != Lease.Origin.RENT && lease.origin != Lease.Origin.BID
                 || lease.pendingEndS > 0) {
@@ -112,48 +111,12 @@ public final class Resales {
     }
 
     private void list(Lease lease, Lease.Resale offer) {
-        grid.changed(lease).resale = offer;
+        grid.changed(lease).offerRest(offer);
         if (offer == null) {
             grid.resales.remove(lease);
         } else {
             grid.resales.add(lease);
         }
-    }
-
-    /** The offer as a match, if it is for exactly these units, and the time lies within one of its prices. */
-    static Optional<Match> match(Grid grid, Lease offered, Want want) {
-        Cluster cluster = grid.clusters.get(offered.clusterId);
-        boolean fits = want.tier() == Tier.STANDARD
-                && offered.model.equals(want.model())
-                && offered.units == want.units()
-                && offered.resale.buyerLeaseId() == 0
-                && offered.resale.priceMicros() <= want.maxPriceMicros()
-                && offered.resale.fromS() <= want.fromS()
-                && want.toS() <= offered.endS
-                && offered.pricesMicros
-                        .subMap(want.fromS(), false, want.toS(), false)
-                        .isEmpty()
-                && offered.current(want.fromS()).stream()
-                        .allMatch(placement -> want.minShare().isMetBy(placement.node))
-                && want.accepts(cluster)
-                && grid.maySell(offered.accountId)
-                && offered.current(want.fromS()).stream()
-                        .allMatch(placement -> placement.node.isSellable(want.grade(), grid)
-                                && !placement.node.hasMaintenance(want.fromS(), want.toS()));
-        return fits
-                ? Optional.of(new Match(
-                        want,
-                        cluster,
-                        copies(offered, want.fromS(), want.toS()),
-                        offered.resale.priceMicros(),
-                        offered))
-                : Optional.empty();
-    }
-
-    private static List<Placement> copies(Lease lease, long fromS, long toS) {
-        return lease.current(fromS).stream()
-                .map(placement -> Placement.on(placement.node, placement.units, fromS, toS))
-                .toList();
     }
 
     /** The exchange has answered the new buyer's hold: hands the machines over, or frees the offer again. */
@@ -174,7 +137,7 @@ public final class Resales {
         long costMicros = sold.pricesMicros.floorEntry(fromS).getValue();
         bought.begin(fromS, bought.priceMicros());
         new LeaseStates(grid).move(bought, LeaseState.RESERVED);
-        bought.placements.addAll(copies(sold, fromS, bought.endS));
+        bought.placements.addAll(Slices.copies(sold, fromS, bought.endS));
         bought.placements.forEach(placement -> placement.costMicros = costMicros);
         leases.journal.leases().coverResaleLoss(Held.rent(sold), bought, costMicros);
         settlement.countResaleLoss(sold, bought.coverMicros);
@@ -196,20 +159,15 @@ public final class Resales {
         Lease rest = new Match(
                         want,
                         grid.clusters.get(sold.clusterId),
-                        copies(sold, fromS, sold.endS),
+                        Slices.copies(sold, fromS, sold.endS),
                         sold.pricesMicros.floorEntry(fromS).getValue(),
                         null)
                 .lease(sold.accountId, Lease.Origin.RENT, null);
         rest.pricesMicros.putAll(sold.pricesMicros.tailMap(fromS));
         new LeaseStates(grid).move(rest, LeaseState.RESERVED);
-        rest.contractId = sold.contract();
-        rest.userId = sold.userId;
-        rest.ownerId = sold.ownerId;
-        rest.isShared = sold.isShared;
-        rest.idleLimitS = sold.idleLimitS;
-        rest.isTraded = sold.isTraded;
+        rest.inheritFrom(sold);
         leases.journal.leases().fundPart(sold, rest);
-        rest.resale = new Lease.Resale(fromS, sold.resale.priceMicros(), 0);
+        rest.offerRest(new Lease.Resale(fromS, sold.resale.priceMicros(), 0));
         leases.open(rest);
         grid.note(rest, "the rest of lease " + sold.id);
     }

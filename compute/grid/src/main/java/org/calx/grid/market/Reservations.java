@@ -140,7 +140,7 @@ final class Reservations {
             shrink(sale, 0);
             for (List<Placement> placements : chosen) {
                 Lease lot = leases.setAside(Slices.match(want.model(), placements, 0), "the forward " + sale.symbol);
-                lot.forward = sale.symbol;
+                lot.reserveFor(sale.symbol);
                 lots(sale).add(lot);
             }
         }

@@ -48,7 +48,7 @@ record RunningOffers(Grid grid) {
     void use(Order offer, Lease lease, long fromS, long toS) {
         grid.changed(offer).uses.removeIf(use -> use.toS() <= grid.nowS());
         offer.uses.add(new Order.Use(lease.id, lease.units, fromS, toS));
-        grid.changed(lease).hasOfferPrice = true;
+        grid.changed(lease).takeOfferPrice();
     }
 
     /** Puts the hours that a lease has lost at its end on offer again. */

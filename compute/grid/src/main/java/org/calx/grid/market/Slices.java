@@ -2,8 +2,10 @@ package org.calx.grid.market;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order.Window;
@@ -53,9 +55,7 @@ record Slices(List<Placement> taken, List<Placement> rest) {
 
     /** Gives a lease that has not started other placements. */
     static void replace(Grid grid, Lease lease, List<Placement> placements) {
-        grid.changed(lease).placements.forEach(placement -> placement.cut(0, grid.nowS()));
-        lease.placements = new ArrayList<>(placements);
-        lease.units = units(placements);
+        grid.changed(lease).replacePlacements(placements, grid.nowS());
         placements.forEach(placement -> grid.book(lease, placement));
     }
 
@@ -65,5 +65,41 @@ record Slices(List<Placement> taken, List<Placement> rest) {
         Want want = new Want(
                 model, units(placements), first.fromS, first.toS, Tier.STANDARD, GradeClass.C, null, priceMicros);
         return new Match(want, first.node.cluster, placements, priceMicros, null);
+    }
+
+    /** The offer of a lease's rest as a match, if it is for exactly these units, and the time lies within one of its prices. */
+    static Optional<Match> matchResale(Grid grid, Lease offered, Want want) {
+        Cluster cluster = grid.clusters.get(offered.clusterId);
+        boolean fits = want.tier() == Tier.STANDARD
+                && offered.model.equals(want.model())
+                && offered.units == want.units()
+                && offered.resale.buyerLeaseId() == 0
+                && offered.resale.priceMicros() <= want.maxPriceMicros()
+                && offered.resale.fromS() <= want.fromS()
+                && want.toS() <= offered.endS
+                && offered.pricesMicros
+                        .subMap(want.fromS(), false, want.toS(), false)
+                        .isEmpty()
+                && offered.current(want.fromS()).stream()
+                        .allMatch(placement -> want.minShare().isMetBy(placement.node))
+                && want.accepts(cluster)
+                && grid.maySell(offered.accountId)
+                && offered.current(want.fromS()).stream()
+                        .allMatch(placement -> placement.node.isSellable(want.grade(), grid)
+                                && !placement.node.hasMaintenance(want.fromS(), want.toS()));
+        return fits
+                ? Optional.of(new Match(
+                        want,
+                        cluster,
+                        copies(offered, want.fromS(), want.toS()),
+                        offered.resale.priceMicros(),
+                        offered))
+                : Optional.empty();
+    }
+
+    static List<Placement> copies(Lease lease, long fromS, long toS) {
+        return lease.current(fromS).stream()
+                .map(placement -> Placement.on(placement.node, placement.units, fromS, toS))
+                .toList();
     }
 }

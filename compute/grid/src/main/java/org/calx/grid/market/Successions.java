@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Slot;
@@ -27,14 +26,14 @@ record Successions(Grid grid, Leases leases) {
 
     /** Links the leases that have not begun to those that they continue. Call it whenever a lease has changed. */
     void review(Lease changed) {
-        if (!OwnHours.isCommitted(changed)) {
+        if (!changed.isCommitted()) {
             return;
         }
-        List<Lease> near = LeaseUse.neighbours(changed)
+        List<Lease> near = changed.neighbours()
                 .map(booking -> booking.lease)
                 .filter(lease -> lease.accountId == changed.accountId
                         && lease.isLive()
-                        && OwnHours.isCommitted(lease)
+                        && lease.isCommitted()
                         && lease.startS > grid.nowS())
                 .distinct()
                 .sorted(Comparator.comparingLong((Lease lease) -> lease.startS).thenComparingLong(lease -> lease.id))
@@ -49,8 +48,7 @@ record Successions(Grid grid, Leases leases) {
      */
     void onPaid(Lease next, List<Lease> kept) {
         kept.stream()
-                .filter(lease ->
-                        continues(next, lease) && LeaseUse.successor(lease).isEmpty())
+                .filter(lease -> continues(next, lease) && lease.successor().isEmpty())
                 .min(WITH_JOBS_FIRST)
                 .ifPresent(lease -> link(next, lease));
         review(next);
@@ -65,10 +63,10 @@ record Successions(Grid grid, Leases leases) {
 
     /** Of several, one with jobs. */
     private Optional<Lease> predecessor(Lease next) {
-        return LeaseUse.neighbours(next)
+        return next.neighbours()
                 .map(booking -> booking.lease)
                 .filter(lease -> lease.endS == next.startS && continues(next, lease))
-                .filter(lease -> LeaseUse.successor(lease)
+                .filter(lease -> lease.successor()
                         .filter(other -> other != next && other.startS == next.startS)
                         .isEmpty())
                 .min(WITH_JOBS_FIRST);
@@ -86,7 +84,7 @@ record Successions(Grid grid, Leases leases) {
     /** The working folder must reach nobody who cannot enter it already. */
     private static boolean isAlike(Lease next, Lease lease) {
         return lease.isLive()
-                && OwnHours.isCommitted(lease)
+                && lease.isCommitted()
                 && next.accountId == lease.accountId
                 && next.holder() == lease.holder()
                 && next.clusterId == lease.clusterId
@@ -115,11 +113,7 @@ record Successions(Grid grid, Leases leases) {
                     earlier == null
                             ? "begins with an empty working folder"
                             : "continues the jobs and working folder of lease " + placeId);
-            next.use.placeId = placeId;
-            if (earlier != null) {
-                next.use.placeStartS = LeaseUse.placeStartS(earlier);
-                next.stamp = earlier.stamp;
-            }
+            next.takePlaceOf(earlier);
         }
     }
 
@@ -129,10 +123,10 @@ record Successions(Grid grid, Leases leases) {
      * @return the lease that has them now
      */
     Optional<Lease> handOver(Lease lease) {
-        if (!OwnHours.isCommitted(lease)) {
+        if (!lease.isCommitted()) {
             return Optional.empty();
         }
-        Optional<Lease> linked = LeaseUse.successor(lease);
+        Optional<Lease> linked = lease.successor();
         Optional<Lease> next = linked.filter(found -> isAlike(found, lease));
         List<Job> fitting = next.map(found -> fitting(lease, found)).orElse(List.of());
         List<Placement> idle = fitting.size() < lease.jobs.size() ? idleHours(grid, lease) : List.of();
@@ -186,7 +180,7 @@ record Successions(Grid grid, Leases leases) {
 
     /** The nodes of a lease with jobs, as drawn after its end from hours that do not adjoin it one to one; empty unless those cover all of it. */
     static List<Placement> idleHours(Grid grid, Lease lease) {
-        if (lease.jobs.isEmpty() || !OwnHours.isCommitted(lease)) {
+        if (lease.jobs.isEmpty() || !lease.isCommitted()) {
             return List.of();
         }
         OwnHours hours = new OwnHours(grid, lease.holder(), lease.jobs.getFirst().userId);
@@ -195,13 +189,13 @@ record Successions(Grid grid, Leases leases) {
             if (last.node == null) {
                 return List.of();
             }
-            Placement next = Placement.on(last.node, last.units, lease.endS, lease.endS);
-            next.draws = hours.idle(
-                    next,
+            Placement drawn = Placement.on(last.node, last.units, lease.endS, lease.endS);
+            drawn.draws = hours.idle(
+                    drawn,
                     lease.endS,
                     Long.MAX_VALUE,
                     booking -> booking.lease.place() == lease.place() ? 0 : hours.takenUnits(booking, true));
-            placements.add(next);
+            placements.add(drawn);
         }
         long endS = placements.stream()
                 .mapToLong(each -> each.drawnUntilS(lease.endS))
@@ -214,8 +208,7 @@ record Successions(Grid grid, Leases leases) {
     /** Gives the jobs a lease of their own, which keeps their place and never buys. */
     private Lease carry(Lease lease, List<Placement> placements) {
         Lease own = Slices.match(lease.model, placements, 0).lease(lease.holder(), Lease.Origin.JOB, null);
-        own.userId = lease.jobs.getFirst().userId;
-        own.use.isOwnHoursOnly = true;
+        own.carryJobsOf(lease.jobs.getFirst().userId);
         new LeaseStates(grid).move(own, LeaseState.RESERVED);
         leases.open(own);
         link(own, lease);

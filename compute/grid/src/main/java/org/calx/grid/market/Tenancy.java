@@ -11,6 +11,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.state.Draw;
 import org.calx.grid.protocol.internal.Drawing;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
@@ -24,6 +25,15 @@ import org.calx.grid.state.Placement;
 final class Tenancy {
     /** No sale takes a workload's GPUs sooner than this. */
     static final long NOTICE_S = Duration.ofDays(Quoted.NOTICE_DAYS).toSeconds();
+
+    /** How much a renewal adds. */
+    static final long STEP_S = Amounts.HOUR_S;
+
+    /** A workload's default budget pays for this long. */
+    static final long DEFAULT_BUDGET_S = Duration.ofDays(7).toSeconds();
+
+    /** A provider is bound to a workload's price this long. */
+    static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
 
     static final long NEVER = Long.MAX_VALUE;
 
@@ -79,16 +89,11 @@ final class Tenancy {
         this.nowS = nowS;
         for (Placement booking : node.bookings) {
             Lease lease = booking.lease;
-            if (isOccupied(lease, nowS) && booking.toS >= lease.endS) {
+            if (lease.isOccupied(nowS) && booking.toS >= lease.endS) {
                 tenants.add(new Tenant(lease.jobs.getFirst(), booking, booking.units, lease.renewal != null));
             }
         }
         tenants.sort(OLDEST_FIRST);
-    }
-
-    /** Whether workloads run on a lease that nobody may preempt. */
-    static boolean isOccupied(Lease lease, long nowS) {
-        return !lease.jobs.isEmpty() && lease.tier != Tier.SPOT && lease.units > 0 && lease.startS <= nowS;
     }
 
     /** @param isSold whether the hours were sold earlier, so that the notices for them have been given */
@@ -103,7 +108,7 @@ final class Tenancy {
         int spareUnits = units;
         int ownUnits = units(own);
         // A new workload will want its node for longer than its first hour.
-        long untilS = isWorkload ? Math.max(want.toS(), nowS + Renewals.DEFAULT_BUDGET_S) : want.toS();
+        long untilS = isWorkload ? Math.max(want.toS(), nowS + DEFAULT_BUDGET_S) : want.toS();
         for (long atS : starts(want.fromS(), untilS)) {
             int free = node.spec.units() - node.bookedUnits(atS, true);
             for (Tenant tenant : own) {

@@ -2,10 +2,10 @@ package org.calx.grid.market;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.time.Duration;
 import java.util.Locale;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
@@ -31,7 +31,7 @@ record Want(
         long maxPriceMicros,
         Shape minShare,
         Purpose purpose) {
-    static final long MAX_AHEAD_S = Duration.ofDays(366).toSeconds();
+    static final long MAX_AHEAD_S = LeaseUse.MAX_AHEAD_S;
     private static final long MIN_DURATION_S = 60;
 
     /** A start that was quoted a moment ago means now. */

@@ -102,18 +102,13 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     void onDisputed(Lease lease) {
         FirmContract contract = grid.contracts.get(lease.contract());
         if (contract == null) {
-            lease.disputeRiseMicros = leaseDamages()
+            lease.valueDispute(leaseDamages()
                     .riseMicros(lease, lease.dispute.fromS(), lease.dispute.toS())
-                    .orElse(null);
+                    .orElse(null));
         } else {
             grid.changed(contract).disputedLeaseIds.add(lease.id);
-            lease.disputeRiseMicros = riseMicros(contract, lease);
+            lease.valueDispute(riseMicros(contract, lease));
         }
-    }
-
-    /** Drops the rise that was fixed for a dispute which is now decided. */
-    static void onDisputeClosed(Lease lease) {
-        lease.disputeRiseMicros = null;
     }
 
     /** The fee for releasing working machines now: a share of the remaining rent, or a firm lease's fall of the curve, up to that rent. */
@@ -153,10 +148,9 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         if (isUndelivered) {
             compensateRest(lease);
         } else if (fromS < lease.endS && lease.feeMicros > 0) {
-            leaseDamages().riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
-                lease.released = new Lease.Claim(fromS, lease.endS, riseMicros);
-                lease.releasedMicros = lease.valueMicros(fromS, lease.endS);
-            });
+            leaseDamages()
+                    .riseMicros(lease, fromS, lease.endS)
+                    .ifPresent(riseMicros -> lease.releaseFirmHours(fromS, riseMicros));
         }
     }
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.leases.LeaseStates;
@@ -38,13 +37,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
             new LeaseStates(grid).move(lease, LeaseState.ENDED);
             grid.attach(lease);
         }
-        lease.isFeeDisputed = true;
-        if (lease.dispute == null) {
-            lease.dispute = new Dispute(lease.id, lease.endS, lease.endS, reason);
-        }
-        // The provider gets the whole time to answer the wider claim.
-        lease.disputeDueS = 0;
-        lease.isContested = false;
+        lease.disputeFee(reason);
     }
 
     /** Waives the dispute window of a lease that has ended. Its provider can then bill no more than the lease's own time. */
@@ -55,7 +48,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
         }
         if (lease.isOpen() && !lease.isUsageAccepted) {
             grid.note(lease, "the buyer has accepted the usage");
-            lease.isUsageAccepted = true;
+            lease.acceptUsage();
         }
     }
 
@@ -120,7 +113,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
         }
         if (!lease.isContested) {
             grid.note(lease, "the provider contests the dispute: " + reason);
-            lease.isContested = true;
+            lease.contestDispute();
         }
     }
 
@@ -140,7 +133,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
 
     private void advance(Lease lease) {
         if (lease.disputeDueS == 0) {
-            grid.changed(lease).disputeDueS = grid.nowS() + deadlineS;
+            grid.changed(lease).scheduleDispute(grid.nowS() + deadlineS);
             grid.note(
                     lease,
                     "the dispute is upheld at " + Instant.ofEpochSecond(lease.disputeDueS)

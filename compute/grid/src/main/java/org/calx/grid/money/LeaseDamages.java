@@ -43,7 +43,7 @@ record LeaseDamages(Grid grid, GridJournal journal) {
 
     /** Pays for the hours that a lease has released, as if they had been undelivered then. */
     void compensateReleased(Lease lease) {
-        grid.changed(lease).undeliveredMicros = lease.releasedMicros;
+        grid.changed(lease).markUndelivered(lease.releasedMicros);
         compensate(lease, lease.released, lease.units * (lease.released.toS() - lease.released.fromS()));
     }
 
@@ -65,9 +65,11 @@ record LeaseDamages(Grid grid, GridJournal journal) {
     void compensateRest(Lease lease, long fromS) {
         riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
             long unitS = lease.units * (lease.endS - fromS);
-            grid.changed(lease).undeliveredMicros = lease.origin == Lease.Origin.RESALE
-                    ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
-                    : lease.valueMicros(fromS, lease.endS);
+            grid.changed(lease)
+                    .markUndelivered(
+                            lease.origin == Lease.Origin.RESALE
+                                    ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
+                                    : lease.valueMicros(fromS, lease.endS));
             compensate(lease, new Lease.Claim(fromS, lease.endS, riseMicros), unitS);
         });
     }

@@ -244,7 +244,7 @@ public final class Metering {
                 lease,
                 "disputed " + Instant.ofEpochSecond(dispute.fromS()) + " to " + Instant.ofEpochSecond(dispute.toS())
                         + ": " + dispute.reason());
-        lease.dispute = dispute;
+        lease.openDispute(dispute);
         settlement.damages().onDisputed(lease);
     }
 
@@ -271,15 +271,9 @@ public final class Metering {
                 settlement.refundFee(lease);
                 settlement.damages().onFeeUpheld(lease);
             }
-            lease.released = null;
             settlement.journal.leases().closeFee(lease);
         }
-        lease.disputedS = lease.dispute.fromS() < lease.dispute.toS() ? lease.dispute.toS() : lease.disputedS;
-        lease.dispute = null;
-        ContractDamages.onDisputeClosed(lease);
-        lease.disputeDueS = 0;
-        lease.isContested = false;
-        lease.isFeeDisputed = false;
+        lease.closeDispute();
         // At once, so that a buyer cannot stop all payments with one dispute after another.
         long nextS = grid.nowS();
         while (lease.isOpen() && nextS <= grid.nowS()) {

@@ -248,7 +248,7 @@ public final class Grid {
         }
         mayHaveFreed |= document instanceof Lease || document instanceof Node;
         if (document instanceof Lease lease) {
-            lease.wakeS = 0;
+            lease.wake();
             if (!lease.offers.isEmpty()) {
                 changedOffers.add(lease);
             }

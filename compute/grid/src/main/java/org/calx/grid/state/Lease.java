@@ -1,10 +1,21 @@
 package org.calx.grid.state;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
 import org.calx.grid.api.Billing.Dispute;
+import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Note;
 import org.calx.grid.api.Renting.Tier;
@@ -12,11 +23,13 @@ import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Drawing;
 
 /**
  * Machines that an account has rented, and the money for them. The account is the buyer.
  *
- * <p>Its state and its money each have one writer, in {@code org.calx.grid.internal}.
+ * <p>Its state and its money each have one writer, below {@code org.calx.grid.internal}. Everything else changes through its own
+ * methods, whose caller marks it for storing and books new placements.
  */
 public final class Lease extends Document {
     /** How often a buyer may swap nodes, beyond once for each unit. */
@@ -26,6 +39,9 @@ public final class Lease extends Document {
     public static final String DISK_MODEL = "disk";
 
     static final int MAX_NOTES = 20;
+
+    private static final Set<Origin> COMMITTED =
+            EnumSet.of(Origin.RENT, Origin.BID, Origin.RESALE, Origin.HEDGE, Origin.DELIVERY);
 
     public LeaseState state = LeaseState.PENDING;
     public Origin origin = Origin.RENT;
@@ -378,6 +394,463 @@ public final class Lease extends Document {
         return placements.stream()
                 .mapToLong(placement -> placement.usage.sum(fromS, toS))
                 .sum();
+    }
+
+    /** The bookings of all nodes that it has or has had. */
+    public Stream<Placement> neighbours() {
+        return placements.stream()
+                .map(placement -> placement.node)
+                .filter(Objects::nonNull)
+                .distinct()
+                .flatMap(node -> node.bookings.stream());
+    }
+
+    /** The live lease in which its processes and working folder go on after its end. */
+    public Optional<Lease> successor() {
+        return neighbours()
+                .map(booking -> booking.lease)
+                .filter(next -> next != this && next.isLive() && next.place() == place() && next.startS >= endS)
+                .min(Comparator.comparingLong(next -> next.startS));
+    }
+
+    /** How many of its unit-seconds in an interval its account's workloads take. */
+    public long drawnUnitS(long fromS, long toS) {
+        return neighbours()
+                .flatMap(booking -> booking.draws.stream())
+                .filter(draw -> draw.leaseId() == id)
+                .mapToLong(draw -> draw.unitS(fromS, toS))
+                .sum();
+    }
+
+    /** When the first lease of its place began. */
+    public long placeStartS() {
+        return use.placeId == 0 ? startS : use.placeStartS;
+    }
+
+    /** The first second from a time on for which it must pay itself. */
+    public long drawnUntilS(long fromS) {
+        return current(fromS).stream()
+                .mapToLong(placement -> placement.drawnUntilS(fromS))
+                .min()
+                .orElse(fromS);
+    }
+
+    /** Whether other leases pay for any of its time after a moment. */
+    public boolean hasDrawsAfter(long atS) {
+        return placements.stream().anyMatch(placement -> placement.drawEdgeAfterS(atS) != Long.MAX_VALUE);
+    }
+
+    /** Whether workloads run on it and nobody may preempt it. */
+    public boolean isOccupied(long nowS) {
+        return !jobs.isEmpty() && tier != Tier.SPOT && units > 0 && startS <= nowS;
+    }
+
+    /** Whether it is paid whether or not anything runs on it, and nobody can preempt it. */
+    public boolean isCommitted() {
+        return COMMITTED.contains(origin) && tier != Tier.SPOT;
+    }
+
+    /** What it may still hold for renewals. */
+    public long budgetLeftMicros() {
+        return renewal == null || isOver() ? 0 : Math.max(0, renewal.budgetMicros - valueMicros(startS, endS));
+    }
+
+    /** How much time its budget can still add. */
+    public long budgetLeftS() {
+        return renewal == null ? 0 : LeaseUse.affordableS(budgetLeftMicros(), renewal.priceMicros, units);
+    }
+
+    /** Whether a workload's lease has run out only because nobody was there to renew it. */
+    public boolean hasLapsed(long nowS) {
+        return origin == Origin.JOB
+                && isLive()
+                && endS <= nowS
+                && renewal != null
+                && renewal.problem == null
+                && preemptedS == 0
+                && !use.isInterrupted
+                && !jobs.isEmpty()
+                && budgetLeftS() > 0;
+    }
+
+    /** Whether it has lapsed and can go on where it is. An older agent would run a job again that had ended meanwhile. */
+    public boolean isResumable(long nowS) {
+        return hasLapsed(nowS)
+                && tier != Tier.GUARANTEED
+                && current(nowS).stream()
+                        .allMatch(placement -> placement.node != null
+                                && placement.costMicros == null
+                                && placement.node.cluster.features.contains(Drawing.FEATURE));
+    }
+
+    /** The lease, if its buyer still holds it. Nobody may shorten or change hours that another account holds. */
+    public Lease requireUntransferred() {
+        if (holder() != accountId) {
+            throw GridErrors.WRONG_STATE.because("lease " + id + " has been transferred to another account");
+        }
+        if (awaitsRent) {
+            throw GridErrors.WRONG_STATE.because("lease " + id + " waits for a part of its rent; pay that in first");
+        }
+        return this;
+    }
+
+    /** Rejects a change unless it is a rental of machines that runs or will run. */
+    public void requireLive() {
+        if (origin == Origin.DISK) {
+            throw GridErrors.WRONG_STATE.because("lease " + id + " is an instance's disk; stop or delete the instance");
+        }
+        if (!isLive() || origin == Origin.AUCTION) {
+            throw GridErrors.WRONG_STATE.because("lease " + id + " is "
+                    + (isLive()
+                            ? "on auction, or set aside for an offer or a forward"
+                            : state.name().toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    /** Rejects a buyer's change to a lease that the venue manages for a deadline. */
+    public void requireNoDeadline() {
+        if (use.hasDeadline) {
+            throw GridErrors.WRONG_STATE.because(
+                    "lease " + id + " keeps the deadline of job " + use.jobId + "; cancel the job to end it");
+        }
+    }
+
+    /** Sets the time and the only price of a new lease. */
+    public void begin(long fromS, long toS, long priceMicros) {
+        begin(fromS, priceMicros);
+        endS = toS;
+    }
+
+    /** Names the auction, conversion or delivery that a new lease comes from. */
+    public void comeFrom(long id) {
+        sourceId = id;
+    }
+
+    /** Makes a new lease a resale of another lease's hours. */
+    public void buyFrom(int reseller, Lease source) {
+        origin = Origin.RESALE;
+        seller = reseller;
+        sourceId = source.id;
+        contractId = source.contract();
+    }
+
+    /** Makes a new lease a month of the contract whose nodes a lot sets aside. */
+    public void becomeMonthOf(Lease lot, int signerId) {
+        grade = lot.grade;
+        region = lot.region;
+        contractId = lot.id;
+        userId = signerId;
+    }
+
+    /** Gives a new lease the contract, users and settings of the lease whose hours it takes over. */
+    public void inheritFrom(Lease whole) {
+        contractId = whole.contract();
+        userId = whole.userId;
+        ownerId = whole.ownerId;
+        isShared = whole.isShared;
+        idleLimitS = whole.idleLimitS;
+        isTraded = whole.isTraded;
+    }
+
+    /** Makes a new lease a part of another, on all of its terms. */
+    public void splitFrom(Lease whole) {
+        inheritFrom(whole);
+        grade = whole.grade;
+        region = whole.region;
+        seller = whole.seller;
+        sourceId = whole.sourceId;
+        allInMicros = whole.allInMicros;
+    }
+
+    /** Makes a new lease a fill of a bid in the lease book. */
+    public void fill(Order bid) {
+        region = bid.region;
+        userId = bid.userId;
+        ownerId = bid.ownerId;
+        isTraded = true;
+    }
+
+    /** Makes a new lease a user's conversion of futures. The price with the hedge is null without one. */
+    public void convert(int takerId, Long hedgedPriceMicros) {
+        isTraded = true;
+        userId = takerId;
+        allInMicros = hedgedPriceMicros;
+    }
+
+    /** Makes a new lease carry a user's jobs on their account's own hours, without buying any. */
+    public void carryJobsOf(int makerId) {
+        userId = makerId;
+        use.isOwnHoursOnly = true;
+    }
+
+    /** Continues the processes and working folder of an earlier lease; null gives it a place of its own. */
+    public void takePlaceOf(Lease earlier) {
+        use.placeId = earlier == null ? 0 : earlier.place();
+        if (earlier != null) {
+            use.placeStartS = earlier.placeStartS();
+            stamp = earlier.stamp;
+        }
+    }
+
+    /** Makes it pay for an instance's machines or disk. */
+    public void serve(Instance instance) {
+        instanceId = instance.id;
+    }
+
+    /** Makes it set its nodes aside for a forward. */
+    public void reserveFor(String symbol) {
+        forward = symbol;
+    }
+
+    /** Sets the price of the hours after its present end. */
+    public void priceAddedHours(long priceMicros) {
+        if (priceMicros != priceMicros()) {
+            pricesMicros.put(endS, priceMicros);
+        }
+    }
+
+    /** Keeps its last nodes until a later time, which becomes its end once the rent is held. */
+    public void requestExtension(List<Placement> last, long toS) {
+        pendingEndS = toS;
+        last.forEach(placement -> placement.toS = toS);
+    }
+
+    /** Moves its end to that of the requested extension. */
+    public void confirmExtension() {
+        endS = pendingEndS;
+        pendingEndS = 0;
+    }
+
+    /** Adds free time to a disk's lease. */
+    public void extendForFree(long toS) {
+        priceAddedHours(0);
+        endS = toS;
+        placements.getFirst().toS = toS;
+    }
+
+    /** Moves its end to a later time on the same nodes, and has those booked again. */
+    public void prolong(long toS, Consumer<Placement> book) {
+        int lastUnits = 0;
+        // The newest first, since a node that was replaced in this second ends then too.
+        for (Placement placement :
+                placements.reversed().stream().filter(each -> each.toS == endS).toList()) {
+            lastUnits += placement.units;
+            if (lastUnits <= units) {
+                placement.toS = toS;
+                placement.node.bookings.remove(placement);
+                book.accept(placement);
+            }
+        }
+        endS = toS;
+    }
+
+    /** Moves its end to an earlier time, and drops an extension that waits for its money. */
+    public void cut(long toS, long nowS) {
+        endS = toS;
+        commitUntil(committedToS);
+        pendingEndS = 0;
+        pricesMicros.tailMap(Math.max(toS, startS + 1)).clear();
+        placements.forEach(placement -> placement.cut(toS, nowS));
+    }
+
+    /** Gives up its machines, and keeps its remaining time for {@link #resume}. */
+    public void preempt(long nowS) {
+        preemptedS = nowS;
+        fault = null;
+        placements.forEach(placement -> placement.cut(nowS, nowS));
+    }
+
+    /** Continues after a preemption on new placements, and ends with them. */
+    public void resume(List<Placement> next) {
+        preemptedS = 0;
+        endS = next.getFirst().toS;
+        clusterId = next.getFirst().clusterId;
+        placements.addAll(next);
+    }
+
+    /** Leaves some of its placements now for new ones, which share a cluster. */
+    public void move(List<Placement> from, List<Placement> to, long nowS) {
+        from.forEach(placement -> placement.cut(nowS, nowS));
+        fault = null;
+        clusterId = to.getFirst().clusterId;
+        placements.addAll(to);
+    }
+
+    /** Replaces all its placements before it has started, and takes their size. */
+    public void replacePlacements(List<Placement> others, long nowS) {
+        placements.forEach(placement -> placement.cut(0, nowS));
+        placements = new ArrayList<>(others);
+        units = others.stream().mapToInt(placement -> placement.units).sum();
+    }
+
+    /** Records why its provider cannot deliver it; null if it can again. */
+    public void reportFault(String reason, long nowS) {
+        if (fault == null) {
+            faultS = nowS;
+        }
+        fault = reason;
+    }
+
+    /** Records whether its holder knows of a failure that goes on. */
+    public void markFailureNotified(boolean isNotified) {
+        isFailureNotified = isNotified;
+    }
+
+    /** Makes its provider answer for undelivered hours. */
+    public void bindProvider() {
+        isFirm = true;
+    }
+
+    /** Fixes the yearly decay of the curve on which its damages are computed. */
+    public void agreeDecay(long decayPpm) {
+        agreedDecayPpm = decayPpm;
+    }
+
+    /** Adds hours that cost the release fee to leave. */
+    public void commit(long fromS, long toS, long nowS) {
+        if (committedToS <= Math.max(nowS, committedFromS)) {
+            committedFromS = fromS;
+        }
+        committedToS = toS;
+    }
+
+    /** Ends its committed hours at a time, or at its own end if that is earlier. */
+    public void commitUntil(long toS) {
+        committedToS = Math.min(toS, endS);
+    }
+
+    /** Records whether a part of its rent is still in its buyer's futures. */
+    public void awaitRent(boolean isAwaited) {
+        awaitsRent = isAwaited;
+    }
+
+    /** Records that a running offer has priced some of its hours. */
+    public void takeOfferPrice() {
+        hasOfferPrice = true;
+    }
+
+    /** Sets the terms on which it renews; null for none. */
+    public void renewOn(Renewal terms) {
+        renewal = terms;
+    }
+
+    /** Sets the max price of a renewal after an offer's price; null for none. */
+    public void limitPrice(Long micros) {
+        maxPriceMicros = micros;
+    }
+
+    /** Lets a service's replica renew at the asked price, within the service's max price and never below its own. */
+    public void renewAsReplica(long budgetMicros, long askedMicros, long maxMicros) {
+        renewal = new Renewal();
+        renewal.budgetMicros = budgetMicros;
+        renewal.priceMicros = Math.max(priceMicros(), hasOfferPrice ? askedMicros : Math.min(maxMicros, askedMicros));
+        renewal.acceptedPriceMicros = maxMicros;
+        maxPriceMicros = maxMicros;
+    }
+
+    /** Offers its remaining time; null withdraws the offer. */
+    public void offerRest(Resale offer) {
+        resale = offer;
+    }
+
+    /** Passes its use to another account. */
+    public void transfer(Transfer next, String transferRequestId) {
+        transfer = next;
+        transferRequests.put(next.fromAccountId(), transferRequestId);
+    }
+
+    /** Sets after how many idle minutes from now it is released; 0 for never. */
+    public void stopWhenIdle(int minutes, long nowS) {
+        idleLimitS = Duration.ofMinutes(minutes).toSeconds();
+        markUsed(nowS);
+    }
+
+    /** Starts its idle time again. */
+    public void markUsed(long nowS) {
+        usedS = nowS;
+    }
+
+    /** Counts energy for which certificates were retired. */
+    public void addGreenWh(long wh) {
+        greenWh += wh;
+    }
+
+    /** Has the service look at it within a second. */
+    public void wake() {
+        wakeAt(0);
+    }
+
+    /** Sets when the service must next look at it. */
+    public void wakeAt(long atS) {
+        wakeS = atS;
+    }
+
+    /** Waives the dispute window. */
+    public void acceptUsage() {
+        isUsageAccepted = true;
+    }
+
+    /** Opens a dispute of its usage. */
+    public void openDispute(Dispute opened) {
+        dispute = opened;
+    }
+
+    /** Disputes its release fee, alone or with the open dispute. */
+    public void disputeFee(String reason) {
+        isFeeDisputed = true;
+        if (dispute == null) {
+            dispute = new Dispute(id, endS, endS, reason);
+        }
+        // The provider gets the whole time to answer the wider claim.
+        disputeDueS = 0;
+        isContested = false;
+    }
+
+    /** Records the provider's objection to the open dispute. */
+    public void contestDispute() {
+        isContested = true;
+    }
+
+    /** Sets when the open dispute ends by itself. */
+    public void scheduleDispute(long dueS) {
+        disputeDueS = dueS;
+    }
+
+    /** Fixes what a disputed hour earns above its price; null unless the hours are firm. */
+    public void valueDispute(Long riseMicros) {
+        disputeRiseMicros = riseMicros;
+    }
+
+    /** Ends the open dispute. What it has covered cannot be disputed again. */
+    public void closeDispute() {
+        released = isFeeDisputed ? null : released;
+        disputedS = dispute.fromS() < dispute.toS() ? dispute.toS() : disputedS;
+        dispute = null;
+        disputeRiseMicros = null;
+        disputeDueS = 0;
+        isContested = false;
+        isFeeDisputed = false;
+    }
+
+    /** Records the firm hours that it releases for a fee, for a dispute of that fee. */
+    public void releaseFirmHours(long fromS, long riseMicros) {
+        released = new Claim(fromS, endS, riseMicros);
+        releasedMicros = valueMicros(fromS, endS);
+    }
+
+    /** Records the provider's rent of the firm hours that it has not delivered. */
+    public void markUndelivered(long rentMicros) {
+        undeliveredMicros = rentMicros;
+    }
+
+    /** Postpones its next payment, its dispute and an announced price rise. */
+    public void postpone(LongUnaryOperator later) {
+        payableAtS = later.applyAsLong(payableAtS);
+        disputeDueS = later.applyAsLong(disputeDueS);
+        if (renewal != null && renewal.rise != null) {
+            Renewal.Rise rise = renewal.rise;
+            renewal.rise = new Renewal.Rise(rise.priceMicros(), later.applyAsLong(rise.fromS()));
+        }
     }
 
     @Override

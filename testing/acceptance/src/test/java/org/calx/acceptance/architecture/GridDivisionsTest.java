@@ -5,15 +5,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.GridProvider;
+import org.calx.grid.state.Lease;
 import org.junit.jupiter.api.Test;
 
 /** The relay, the cards and the command line share the module {@code grid} with the market, and little else. */
 class GridDivisionsTest {
     private static final String ROOT = "org.calx.grid.";
+    private static final int MAX_LEASE_WRITERS = 8;
+
+    /** The lease book and its parts. */
+    private static final int MAX_CIRCLE = 5;
 
     /** What the market's clients have too, from {@code compute-api}. */
     private static final String CONTRACT = "(api|client|protocol)\\..*|state\\.(Amounts|Digests|Texts)";
@@ -63,8 +74,40 @@ class GridDivisionsTest {
                 .filteredOn(name -> name.matches("(market\\.|money\\.|internal\\.\\w+\\.Lease(States|Money)).*"))
                 .allMatch(
                         name -> name.matches(
-                                "market\\.(\\w+Rentals|Renewals|Leases#require).*|money\\.(Accruals|UserBudgets#(<init>|require)|Escrow\\$Movement).*"));
+                                "market\\.(\\w+Rentals|Renewals).*|money\\.(Accruals|UserBudgets#(<init>|require)|Escrow\\$Movement).*"));
         assertThat(usedBy("market.")).noneMatch(name -> name.matches("(job|instance|internal\\.serve)\\..*"));
+    }
+
+    @Test
+    void aLeaseChangesThroughItsOwnMethods() {
+        assertThat(leaseWriters(".*")).contains("state.Lease").hasSizeLessThanOrEqualTo(MAX_LEASE_WRITERS);
+        assertThat(leaseWriters("endS")).containsExactly("state.Lease");
+    }
+
+    @Test
+    void theMarketsClassesFormNoLargeCircle() {
+        Map<String, Set<String>> uses = new TreeMap<>();
+        classesOf("market.").forEach(user -> uses.computeIfAbsent(nameOf(user), _ -> new TreeSet<>())
+                .addAll(user.getDirectDependenciesFromSelf().stream()
+                        .map(use -> nameOf(use.getTargetClass()))
+                        .filter(name -> name.startsWith("market."))
+                        .toList()));
+        assertThat(PackageLayout.circles(uses)).allMatch(circle -> circle.size() <= MAX_CIRCLE);
+    }
+
+    private static Set<String> leaseWriters(String fieldPattern) {
+        return MODULE.stream()
+                .flatMap(each -> each.getFieldAccessesFromSelf().stream())
+                .filter(access -> access.getAccessType() == JavaFieldAccess.AccessType.SET
+                        && access.getTargetOwner().isEquivalentTo(Lease.class)
+                        && access.getName().matches(fieldPattern))
+                .map(access -> nameOf(access.getOriginOwner()))
+                .collect(Collectors.toSet());
+    }
+
+    /** The name of its top-level class, below the module's root package. */
+    private static String nameOf(JavaClass type) {
+        return type.getName().replace(ROOT, "").replaceFirst("\\$.*", "");
     }
 
     private static List<String> usedBy(String division) {

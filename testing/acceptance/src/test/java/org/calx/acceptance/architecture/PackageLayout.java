@@ -42,6 +42,11 @@ final class PackageLayout {
                     .filter(module::contains)
                     .forEach(target -> targets.add(packageOf(target)));
         }
+        return circles(reached).stream().map(group -> String.join(" ", group)).toList();
+    }
+
+    /** The groups of names that all reach each other. It adds the indirect targets to the map, which has a key for each name. */
+    static List<List<String>> circles(Map<String, Set<String>> reached) {
         // Warshall's transitive closure.
         reached.forEach((via, onward) -> reached.values().stream()
                 .filter(targets -> targets.contains(via))
@@ -51,7 +56,6 @@ final class PackageLayout {
                         .filter(other -> reached.get(other).contains(name))
                         .toList())
                 .filter(group -> group.size() > 1)
-                .map(group -> String.join(" ", group))
                 .distinct()
                 .toList();
     }

@@ -63,7 +63,6 @@ import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.views.WholePrices;
-import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Account;
@@ -190,7 +189,7 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                                 LEASE)
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 Replace::leaseId,
-                (lease, request) -> service.repairs.replace(Leases.requireUntransferred(lease), request.node()));
+                (lease, request) -> service.repairs.replace(lease.requireUntransferred(), request.node()));
 
         onLease(
                 command(

@@ -10,7 +10,6 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Transferring.ReceivedLease;
 import org.calx.grid.api.Transferring.TransferLease;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.model.AccountStatus;
@@ -78,15 +77,15 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
         if (lease.resale != null || !lease.offers.isEmpty() || lease.pendingEndS > 0 || !lease.jobs.isEmpty()) {
             throw WRONG_STATE.because("lease " + lease.id + " has jobs, is offered for resale or is being extended");
         }
-        if (LeaseUse.drawnUnitS(lease, grid.nowS(), grid.nowS() + 1) > 0) {
+        if (lease.drawnUnitS(grid.nowS(), grid.nowS() + 1) > 0) {
             throw WRONG_STATE.because("lease " + lease.id + " pays for a running workload; stop that first");
         }
         if (grid.cardCredit.hasPaidFor(lease)) {
             throw WRONG_STATE.because("lease " + lease.id + " was paid by card, and cannot be transferred");
         }
         grid.bars.require(lease, request.toAccount());
-        grid.changed(lease).transfer = new Lease.Transfer(from, request.toAccount(), request.reference());
-        lease.transferRequests.put(from, request.requestId());
+        grid.changed(lease)
+                .transfer(new Lease.Transfer(from, request.toAccount(), request.reference()), request.requestId());
         grid.note(lease, "transferred");
         return "ok";
     }

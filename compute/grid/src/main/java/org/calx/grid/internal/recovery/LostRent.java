@@ -90,11 +90,13 @@ record LostRent(Grid grid, Settlement settlement) {
         lease.tier = lost.terms.tier();
         lease.grade = lost.terms.grade();
         long startS = delivered.steps.firstKey();
-        lease.begin(startS, lost.pricesMicros.floorEntry(startS).getValue());
-        lease.endS = delivered.steps.lastKey();
+        lease.begin(
+                startS,
+                delivered.steps.lastKey(),
+                lost.pricesMicros.floorEntry(startS).getValue());
         lease.pricesMicros.putAll(lost.pricesMicros.subMap(startS, lease.endS));
         // The operator's decision takes the place of the dispute window.
-        lease.isUsageAccepted = true;
+        lease.acceptUsage();
         Placement placement = new Placement();
         placement.clusterId = lost.clusterId;
         placement.nodeName = "recovered";

@@ -11,7 +11,6 @@ import org.calx.grid.state.Document;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Renewal;
 import org.calx.service.Outage;
 import org.calx.service.store.Transaction;
 
@@ -31,12 +30,7 @@ public record OutageDeadlines(Grid grid, Outage outage) {
     }
 
     private void ofLease(Lease lease) {
-        lease.payableAtS = later(lease, lease.payableAtS);
-        lease.disputeDueS = later(lease, lease.disputeDueS);
-        if (lease.renewal != null && lease.renewal.rise != null) {
-            Renewal.Rise rise = lease.renewal.rise;
-            lease.renewal.rise = new Renewal.Rise(rise.priceMicros(), later(lease, rise.fromS()));
-        }
+        lease.postpone(dueS -> later(lease, dueS));
     }
 
     private void ofContract(FirmContract contract) {

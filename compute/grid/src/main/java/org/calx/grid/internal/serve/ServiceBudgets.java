@@ -3,14 +3,12 @@ package org.calx.grid.internal.serve;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Renewal;
 
 /** Keeps all leases of a service within its one budget, by giving each the money for one renewal at a time. */
 record ServiceBudgets(Grid grid, Renewals renewals) {
@@ -34,7 +32,7 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
                 - service.settledMicros
                 - waiting * service.firstMicros
                 - leases(service)
-                        .mapToLong(lease -> valueMicros(lease) + Renewals.leftMicros(lease))
+                        .mapToLong(lease -> valueMicros(lease) + lease.budgetLeftMicros())
                         .sum();
     }
 
@@ -69,8 +67,8 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
         return lease.isLive()
                 && lease.renewal != null
                 // Its account's own hours can be sold at any moment.
-                && (lease.endS - grid.nowS() <= LEAD_S || LeaseUse.hasDrawsAfter(lease, grid.nowS()))
-                && Renewals.leftS(lease) == 0
+                && (lease.endS - grid.nowS() <= LEAD_S || lease.hasDrawsAfter(grid.nowS()))
+                && lease.budgetLeftS() == 0
                 && freeMicros(service) >= Amounts.valueMicros(lease.renewal.priceMicros, lease.units, MIN_STEP_S);
     }
 
@@ -83,14 +81,8 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
         }
         for (Lease lease : leases(service).toList()) {
             if (lease.isLive() && lease.renewal == null) {
-                grid.changed(lease).renewal = new Renewal();
-                lease.renewal.budgetMicros = valueMicros(lease);
-                lease.renewal.priceMicros = lease.hasOfferPrice
-                        ? renewals.priceMicros(lease)
-                        : Math.min(service.maxPriceMicros, renewals.priceMicros(lease));
-                lease.maxPriceMicros = service.maxPriceMicros;
-                lease.renewal.acceptedPriceMicros = service.maxPriceMicros;
-                lease.renewal.priceMicros = Math.max(lease.renewal.priceMicros, lease.priceMicros());
+                grid.changed(lease)
+                        .renewAsReplica(valueMicros(lease), renewals.priceMicros(lease), service.maxPriceMicros);
             }
             if (isShort(service, lease)) {
                 long stepMicros = Amounts.valueMicros(lease.renewal.priceMicros, lease.units, Renewals.STEP_S);

@@ -1,5 +1,6 @@
 package org.calx.grid.internal.state;
 
+import java.time.Instant;
 import java.util.List;
 
 /**
@@ -51,5 +52,11 @@ public record Draw(long leaseId, int units, long fromS, long toS, long budgetPri
             }
         }
         draws.add(this);
+    }
+
+    /** Its line in the history of the lease that draws. */
+    public String describe(String model) {
+        return "uses " + units + " " + model + " of lease " + leaseId + " from " + Instant.ofEpochSecond(fromS)
+                + ", which are not billed here";
     }
 }

@@ -1,21 +1,21 @@
 package org.calx.grid.internal.state;
 
-import java.util.Comparator;
+import java.time.Duration;
 import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.internal.Drawing;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
-import org.calx.grid.state.Placement;
 
 /** How workloads use a lease, as opposed to what it costs. It is stored with its lease. */
 public final class LeaseUse {
     /** A login keeps its lease's GPUs for this long after it has ended. */
     public static final long LOGIN_S = 300;
+
+    /** How far ahead hours can be bought. */
+    public static final long MAX_AHEAD_S = Duration.ofDays(366).toSeconds();
 
     /** The earlier lease whose processes and working folder it continues, and by whose number its agent knows it; 0 for none. */
     public long placeId;
@@ -73,66 +73,28 @@ public final class LeaseUse {
         }
     }
 
-    /** The live lease in which a lease's processes and working folder go on after its end. */
-    public static Optional<Lease> successor(Lease lease) {
-        return neighbours(lease)
-                .map(booking -> booking.lease)
-                .filter(next ->
-                        next != lease && next.isLive() && next.place() == lease.place() && next.startS >= lease.endS)
-                .min(Comparator.comparingLong(next -> next.startS));
-    }
-
-    /** How many of a lease's unit-seconds in an interval its account's workloads take. */
-    public static long drawnUnitS(Lease lease, long fromS, long toS) {
-        return neighbours(lease)
-                .flatMap(booking -> booking.draws.stream())
-                .filter(draw -> draw.leaseId() == lease.id)
-                .mapToLong(draw -> draw.unitS(fromS, toS))
-                .sum();
-    }
-
-    /** When the first lease of a lease's place began. */
-    public static long placeStartS(Lease lease) {
-        return lease.use.placeId == 0 ? lease.startS : lease.use.placeStartS;
-    }
-
-    /** Whether other leases pay for any of a lease's time after a moment. */
-    public static boolean hasDrawsAfter(Lease lease, long atS) {
-        return lease.placements.stream().anyMatch(placement -> placement.drawEdgeAfterS(atS) != Long.MAX_VALUE);
-    }
-
-    /** The first second from a time on for which a lease itself must pay. */
-    public static long drawnUntilS(Lease lease, long fromS) {
-        return lease.current(fromS).stream()
-                .mapToLong(placement -> placement.drawnUntilS(fromS))
-                .min()
-                .orElse(fromS);
-    }
-
     /** Whether a job that names a lease cannot start because other workloads have its GPUs. */
     public static boolean isCrowdedOut(Job job, Lease lease, long nowS) {
         // A workload that has just given way takes its hours back if it cannot pay for others.
         if (job.state != JobState.RUNNING
                 && lease.origin != Lease.Origin.JOB
-                && neighbours(lease)
+                && lease.neighbours()
                         .map(booking -> booking.lease)
                         .anyMatch(other ->
                                 other.use.unpaidS != 0 && other.isLive() && other.accountId == lease.holder())) {
             return true;
         }
-        long drawn = job.state == JobState.RUNNING ? 0 : drawnUnitS(lease, nowS, nowS + 1);
+        long drawn = job.state == JobState.RUNNING ? 0 : lease.drawnUnitS(nowS, nowS + 1);
         return drawn > 0
                 && (job.units == 0
                         || job.units > lease.units - drawn
                         || !lease.current(nowS).getFirst().node.cluster.features.contains(Drawing.RESIZE));
     }
 
-    /** The bookings of all nodes that a lease has or has had. */
-    public static Stream<Placement> neighbours(Lease lease) {
-        return lease.placements.stream()
-                .map(placement -> placement.node)
-                .filter(Objects::nonNull)
-                .distinct()
-                .flatMap(node -> node.bookings.stream());
+    /** For how long an amount pays for units at a price, up to {@link #MAX_AHEAD_S}. */
+    public static long affordableS(long micros, long priceMicros, int units) {
+        return priceMicros * units == 0
+                ? MAX_AHEAD_S
+                : Math.min(MAX_AHEAD_S, micros * Amounts.HOUR_S / (priceMicros * units));
     }
 }

@@ -71,14 +71,14 @@ public record WorkloadStates(Grid grid) {
             Lease lease = grid.leases.get(job.leaseId);
             lease.jobs.remove(job);
             // Other workloads may take the hours that it leaves idle.
-            lease.wakeS = 0;
+            lease.wake();
             if (job.sealedSecrets != null) {
                 grid.changed(lease).jobsWithSecrets.add(job.id);
             }
         }
         if (job.deadline != null && grid.leases.get(job.deadline.fallbackId) != null) {
             // Its next review frees it.
-            grid.leases.get(job.deadline.fallbackId).wakeS = 0;
+            grid.leases.get(job.deadline.fallbackId).wake();
         }
         setResult(job, state, message);
         job.endedS = grid.nowS();

@@ -58,11 +58,7 @@ public record DiskGrace(Grid grid) {
             instance.storage.isWarnedLate = false;
             long endS = nowS + EXTENSION_S;
             grid.changed(instance).freeDiskS += endS - Math.max(nowS, disk.endS);
-            if (disk.priceMicros() != 0) {
-                disk.pricesMicros.put(disk.endS, 0L);
-            }
-            grid.changed(disk).endS = endS;
-            disk.placements.getFirst().toS = endS;
+            grid.changed(disk).extendForFree(endS);
             grid.note(disk, "kept for free until " + Instant.ofEpochSecond(endS) + ", since it was out of reach");
         }
     }

@@ -8,7 +8,6 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.internal.Disks;
 import org.calx.grid.internal.state.KeptFolder;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.protocol.internal.Stamping;
@@ -78,7 +77,7 @@ public record SavedFolders(Grid grid) {
                 && nowS < lease.endS
                 && lease.endS - nowS <= Math.min(WARNING_S, (lease.endS - lease.startS) / WARNING_DIVISOR)
                 && grid.clusters.get(lease.clusterId).features.contains(Syncing.FILES)
-                && LeaseUse.successor(lease).isEmpty();
+                && lease.successor().isEmpty();
     }
 
     private static boolean hasLastingFolder(Lease lease) {

@@ -3,23 +3,31 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Ownership;
 import org.calx.grid.state.Renewal;
 import org.calx.service.account.Notice;
 import org.calx.service.account.Notices;
 
-/** A workload's price rises only after its fixed time, after a notice, and as far as its buyer has accepted. It is then fixed anew. */
-record PriceRises(Grid grid, Pricing pricing) {
+/**
+ * The terms on which a lease renews. Its price rises only after its fixed time, after a notice, and as far as its buyer has accepted.
+ * It is then fixed anew.
+ */
+record RenewalRules(Grid grid, Pricing pricing) {
+    /** A lease this young renews at its own price, which its own demand may since have raised. */
+    private static final long FRESH_S = 300;
+
     /** The change that is due to a renewing lease. Finding it needs no transaction. */
     Optional<Runnable> step(Lease lease, long nowS) {
         Renewal renewal = lease.renewal;
         Renewal.Rise rise = renewal.rise;
         if (rise == null) {
-            long fromS = Math.max(fixedToS(lease), lease.endS - Renewals.STEP_S);
+            long fromS = Math.max(fixedToS(lease), lease.endS - Tenancy.STEP_S);
             return nowS + Tenancy.NOTICE_S >= fromS
                             && !lease.use.isOwnHoursOnly
                             && askedMicros(lease) > renewal.priceMicros
@@ -40,7 +48,7 @@ record PriceRises(Grid grid, Pricing pricing) {
 
     /** Sets how far a lease's price may rise. That also lets one that was limited to its account's own hours buy others. */
     void accept(Lease lease, long maxPriceMicros) {
-        Leases.requireUntransferred(lease);
+        lease.requireUntransferred();
         if (lease.renewal == null || lease.isOver()) {
             throw GridErrors.WRONG_STATE.because(
                     "lease " + lease.id + " does not renew; while it runs, give it a budget first");
@@ -58,7 +66,7 @@ record PriceRises(Grid grid, Pricing pricing) {
     }
 
     /** Why a lease can no longer buy hours at its price. */
-    Optional<String> refusal(Lease lease) {
+    private Optional<String> priceRefusal(Lease lease) {
         if (lease.renewal == null) {
             return Optional.of("its price was fixed for 30 days, and the provider now asks more")
                     .filter(_ -> grid.nowS() > fixedToS(lease) && askedMicros(lease) > lease.priceMicros());
@@ -80,7 +88,7 @@ record PriceRises(Grid grid, Pricing pricing) {
     }
 
     private static long fixedToS(Lease lease) {
-        return Math.max(lease.startS, lease.renewal == null ? 0 : lease.renewal.fixedS) + Renewals.FIXED_PRICE_S;
+        return Math.max(lease.startS, lease.renewal == null ? 0 : lease.renewal.fixedS) + Tenancy.FIXED_PRICE_S;
     }
 
     /** What new buyers pay. */
@@ -106,5 +114,87 @@ record PriceRises(Grid grid, Pricing pricing) {
     private void fix(Lease lease, long priceMicros) {
         grid.note(lease, "it renews at " + Amounts.decimal(priceMicros) + ", which is fixed for 30 days");
         lease.renewal.reprice(priceMicros, grid.nowS());
+    }
+
+    long priceMicros(Cluster cluster, String model, Tier tier, long firstMicros) {
+        return cluster.falls.containsKey(model)
+                        || cluster.runningOffers.stream().anyMatch(offer -> offer.priceMicros == firstMicros)
+                ? Math.max(firstMicros, pricing.priceMicros(cluster, model, tier))
+                : firstMicros;
+    }
+
+    long priceMicros(Lease lease) {
+        Cluster cluster = grid.cluster(lease.clusterId);
+        return lease.hasOfferPrice && cluster.prices.containsKey(lease.model)
+                ? Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier))
+                : priceMicros(cluster, lease.model, lease.tier, lease.priceMicros());
+    }
+
+    void enable(Lease lease, Optional<Long> budgetMicros) {
+        lease.requireUntransferred().requireNoDeadline();
+        Cluster cluster = grid.cluster(lease.clusterId);
+        if (lease.isOver()
+                || lease.units == 0
+                || lease.origin != Lease.Origin.JOB && lease.origin != Lease.Origin.RENT
+                || !cluster.prices.containsKey(lease.model)) {
+            throw GridErrors.WRONG_STATE.because(
+                    "only machines that are rented from a provider's offer renew, until their lease is over");
+        }
+        new UserBudgets(grid).requireOwn(lease);
+        if (budgetMicros.equals(Optional.of(0L))) {
+            grid.note(lease, "it does not renew");
+            lease.renewOn(null);
+            return;
+        }
+        Renewal renewal = new Renewal();
+        if (lease.renewal != null) {
+            renewal.priceMicros = lease.renewal.priceMicros;
+            renewal.fixedS = lease.renewal.fixedS;
+            renewal.acceptedPriceMicros = lease.renewal.acceptedPriceMicros;
+            renewal.rise = lease.renewal.rise;
+        } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
+            renewal.priceMicros = priceMicros(lease);
+        } else {
+            renewal.priceMicros = Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier));
+        }
+        renewal.budgetMicros = budgetMicros.orElseGet(() -> lease.valueMicros(lease.startS, lease.endS)
+                + Amounts.valueMicros(
+                        renewal.priceMicros,
+                        lease.units,
+                        Math.max(0, lease.startS + Tenancy.DEFAULT_BUDGET_S - lease.endS)));
+        grid.note(
+                lease,
+                "it renews at " + Amounts.decimal(renewal.priceMicros) + " while it has a job, within a budget of "
+                        + Amounts.decimal(renewal.budgetMicros));
+        lease.renewOn(renewal);
+    }
+
+    /** Why a lease buys no more hours, whatever its budget and its nodes allow. */
+    Optional<String> refusal(Lease lease) {
+        if (lease.use.isOwnHoursOnly) {
+            return Optional.of(
+                    "it runs only on your own hours, since you have not accepted its provider or its on-demand price");
+        }
+        if (!grid.isActive(lease.accountId)) {
+            return Optional.of("the account is restricted");
+        }
+        if (grid.ownership.isOverdue(lease)) {
+            return Optional.of(Ownership.ORPHANED);
+        }
+        return priceRefusal(lease);
+    }
+
+    void warn(Lease lease, String problem) {
+        if (lease.renewal == null || !problem.equals(lease.renewal.problem)) {
+            grid.note(lease, "it cannot renew: " + problem);
+        }
+        if (lease.renewal != null) {
+            lease.renewal.problem = problem;
+        }
+        Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
+                .about(lease.id)
+                .inState("cannot_renew")
+                .by(lease.endS);
+        Notices.add(grid.runtime, grid.sql(), lease.accountId, "lease " + lease.id + " ends " + lease.endS, notice);
     }
 }
