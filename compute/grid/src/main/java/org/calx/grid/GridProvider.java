@@ -145,15 +145,17 @@ public final class GridProvider implements ServiceProvider {
                 runtime.makers().people()::isStopped);
         BucketMark.check(filesFolder(config), S3Folder.ofFiles(config));
         FileStore files = files(config, tickets, runtime.shares());
+        Grid grid = new Grid(runtime, Settings.of(config), clock, countries);
+        // First, because the parts keep the settings with which they are built.
+        configure(grid, config);
         GridService service = new GridService(
-                new Grid(runtime, Settings.of(config), clock, countries),
+                grid,
                 files,
                 new JobSecrets(() -> Vault.keyFile(config, name()), StoreCipher.read(config)),
                 disputeDeadlineS(config),
                 tunnels -> new Relay(RelaySettings.of(config), tickets.passes(), tunnels::claim));
-        configure(service.grid, config);
-        service.cardDesk = CardDesk.of(service.grid, CardSettings.read(config), clock);
-        service.unclaimedDesk = new UnclaimedDesk(service.grid, service.cardDesk.cards(), files.unclaimed());
+        service.cardDesk = CardDesk.of(grid, CardSettings.read(config), clock);
+        service.unclaimedDesk = new UnclaimedDesk(grid, service.cardDesk.cards(), files.unclaimed());
         routeData(service, api, files);
         GridMethods.declare(service, api, config);
         return service;

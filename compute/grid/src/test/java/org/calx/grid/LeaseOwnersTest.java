@@ -9,10 +9,10 @@ import static org.calx.grid.Market.h100;
 import java.util.function.Consumer;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.service.GridService;
+import org.calx.grid.internal.state.LeaseStates;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Grid;
 import org.junit.jupiter.api.Test;
@@ -29,9 +29,9 @@ class LeaseOwnersTest extends MarketTestBase {
         assertThat(market.grid.service.holdings(ALICE).leases().getFirst().held())
                 .isEqualByComparingTo("28.00");
 
-        runAndRestart(grid -> new LeaseStates(grid).move(grid.leases.get(id), LeaseState.ENDED));
-        assertThatThrownBy(() ->
-                        runAndRestart(grid -> new LeaseStates(grid).move(grid.leases.get(id), LeaseState.RUNNING)))
+        runAndRestart(grid -> new LeaseStates(grid, grid.clock).move(grid.leases.get(id), LeaseState.ENDED));
+        assertThatThrownBy(() -> runAndRestart(
+                        grid -> new LeaseStates(grid, grid.clock).move(grid.leases.get(id), LeaseState.RUNNING)))
                 .hasMessage("lease 1 cannot go from ENDED to RUNNING");
         assertThat(market.lease(ALICE, id).state()).isEqualTo(LeaseState.ENDED);
     }

@@ -23,7 +23,8 @@ import org.calx.grid.state.Node;
 import org.calx.service.method.ApiException;
 
 /** Enlarges instances' disks, and moves them through their copies at the venue. A lease has one size and node, so each change rents a new one. */
-record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) implements DiskActions {
+record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, UserBudgets budgets, DiskCopies copies)
+        implements DiskActions {
     private static final int MAX_FORMER_DISKS = 50;
     private static final String MOVING = "its disk is being saved, so that it starts on another node";
 
@@ -78,7 +79,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
         if (pending != null || disk.pendingEndS > 0) {
             throw GridErrors.WRONG_STATE.because("the exchange has yet to hold the disk's rent; try again");
         }
-        new UserBudgets(grid).requireOwn(disk);
+        budgets.requireOwn(disk);
         String requestId = instance.diskId + " " + Environment.random().nextLong();
         Lease larger = rentals.rentDisk(
                 instance, requestId, request.diskGb(), grownPriceMicros(instance, disk, request.diskGb()), disk.endS);
@@ -115,7 +116,6 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
 
     /** Whether an instance that could pay has lost its machines to its provider's leaving, and can follow its disk elsewhere. */
     boolean isEvicted(Instance instance, Lease lease) {
-        DiskCopies copies = new DiskCopies(grid);
         return lease.renewal != null
                 && lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS)
                         >= lease.renewal.priceMicros * lease.units
@@ -193,11 +193,11 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
 
     @Override
     public void revert(Instance instance) {
-        if (!new DiskCopies(grid).isWhole(instance)) {
+        if (!copies.isWhole(instance)) {
             throw GridErrors.WRONG_STATE.because("the venue has no whole copy of the disk of " + instance.name);
         }
         if (instance.isKept()) {
-            instances.disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
+            instances.disk(instance).ifPresent(budgets::requireOwn);
             instances.discard(instance, InstanceState.STOPPED, null);
         }
     }
@@ -212,7 +212,6 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
 
     /** Gives the disk up if its copy is whole, and otherwise has it saved again. */
     private boolean release(Instance instance) {
-        DiskCopies copies = new DiskCopies(grid);
         if (!copies.isConfirmed(instance)) {
             copies.recover(instance, instance.storage.copy.archive(), instance.storage.copy.bytes());
             return false;
@@ -223,7 +222,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
 
     /** Another node that could start an instance now, if its disk can get there. It has internet access if the present one has. */
     Optional<InstanceRentals.Place> target(Instance instance, long maxPriceMicros, long maxDiskPriceMicros) {
-        if (instance.isFilesOnly || !DiskCopies.isCurrent(instance) && !new DiskCopies(grid).canSave(instance)) {
+        if (instance.isFilesOnly || !DiskCopies.isCurrent(instance) && !copies.canSave(instance)) {
             return Optional.empty();
         }
         Set<String> needs = InstanceSpecs.needs(instance);
@@ -264,10 +263,10 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals) impl
         try {
             restoreAt(instance, place);
             instances.launch(instance);
-            new DiskCopies(grid).notify(instance, "instance_moved", grid.nowS());
+            copies.notify(instance, "instance_moved", grid.nowS());
         } catch (ApiException e) {
             instances.discard(instance, InstanceState.STOPPED, e.reason());
-            new DiskCopies(grid).notify(instance, "disk_saved", instance.storage.copyDueS);
+            copies.notify(instance, "disk_saved", instance.storage.copyDueS);
         }
     }
 

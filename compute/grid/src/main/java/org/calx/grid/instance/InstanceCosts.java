@@ -47,7 +47,7 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
                 terms.budget(),
                 terms.hours(),
                 draft.diskGb,
-                Amounts.decimal(Instances.diskMicros(draft, InstanceRentals.DISK_STEP_S)),
+                Amounts.decimal(diskMicros(draft, InstanceRentals.DISK_STEP_S)),
                 draft.keepDays,
                 Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
                 Optional.of(Math.max(paidS, InstanceRentals.maxDiskEndS(grid, draft)))
@@ -55,10 +55,8 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
                 rentals.ownHours(draft, place)
                         .map(Quoted.OwnHours::held)
                         .orElse(first.total())
-                        .add(Amounts.decimal(
-                                Instances.diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
-                terms.budget()
-                        .add(Amounts.decimal(Instances.diskMicros(draft, rentals.diskEndS(draft, lastS) - paidS))),
+                        .add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, first.endS()) - paidS))),
+                terms.budget().add(Amounts.decimal(diskMicros(draft, rentals.diskEndS(draft, lastS) - paidS))),
                 place.obstacle().or(() -> instances.changes.takenVolume(draft)));
     }
 
@@ -75,15 +73,19 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
             Optional<Lease> lease = instances.machines(instance);
             if (lease.isPresent() && instances.disk(instance).isPresent()) {
                 long lastS = lease.get().endS + Renewals.STEP_S + lease.get().budgetLeftS();
-                micros += Instances.diskMicros(
+                micros += diskMicros(
                         instance,
                         rentals.diskEndS(instance, lastS)
                                 - instances.disk(instance).get().endS);
             } else if (instance.state == InstanceState.WAITING) {
                 long budgetMicros = InstanceViews.budgetMicros(instance);
-                micros += budgetMicros + Instances.diskMicros(instance, instance.keepS() + Renewals.DEFAULT_BUDGET_S);
+                micros += budgetMicros + diskMicros(instance, instance.keepS() + Renewals.DEFAULT_BUDGET_S);
             }
         }
         return micros;
+    }
+
+    static long diskMicros(Instance instance, long seconds) {
+        return Amounts.valueMicros(instance.diskPriceMicros, instance.diskGb, Math.max(0, seconds));
     }
 }

@@ -63,7 +63,7 @@ public record InstanceViews(Grid grid) {
                 instance.idleMinutes,
                 disk.id,
                 instance.diskGb,
-                Amounts.decimal(isOnlySaved ? 0 : Instances.diskMicros(instance, InstanceRentals.DISK_STEP_S)),
+                Amounts.decimal(isOnlySaved ? 0 : InstanceCosts.diskMicros(instance, InstanceRentals.DISK_STEP_S)),
                 instance.keepDays,
                 isOnlySaved ? instance.storage.copyDueS : disk.endS,
                 Amounts.decimal(instance.settledMicros

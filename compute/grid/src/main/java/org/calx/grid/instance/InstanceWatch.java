@@ -14,7 +14,6 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.state.UnclaimedItem;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.internal.storage.DiskGrace;
 import org.calx.grid.internal.storage.DiskRent;
@@ -68,7 +67,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
 
     /** Call it before jobs and replicas are placed, so that an instance that an outage has stopped gets its node back before them. */
     public void resumeAfterOutage() {
-        if (new Reconnects(grid).areAwaited()) {
+        if (new Reconnects(grid.clock, grid.runtime).areAwaited()) {
             // An instance whose lease has just ended takes one step to wait, and another to start.
             doWork();
             doWork();
@@ -272,7 +271,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             instances.halt(instance, reason);
             instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS);
             instance.priceMicros = lease.renewal.priceMicros;
-            new WorkloadStates(grid).move(instance, InstanceState.WAITING, reason);
+            grid.workloads.move(instance, InstanceState.WAITING, reason);
             notify(instance, "instance_waiting", instances.disk(instance).orElseThrow().endS);
         } else {
             stop(instance, reason);

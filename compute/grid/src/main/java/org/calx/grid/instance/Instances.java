@@ -15,7 +15,6 @@ import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.internal.serve.UrlGrants;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.internal.storage.DiskActions;
 import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.internal.storage.DiskRent;
@@ -47,6 +46,10 @@ public final class Instances {
     private final JobSecrets secrets;
     final DiskChanges changes;
     private final InstanceCosts costs;
+    private final UrlGrants urlGrants;
+    private final UserBudgets userBudgets;
+    private final DiskCopies diskCopies;
+    private final DiskRent diskRent;
 
     /** Runs the instances of this grid. */
     public Instances(Grid grid, InstanceRentals rentals, Renewals renewals, Jobs jobs, JobSecrets secrets) {
@@ -55,9 +58,13 @@ public final class Instances {
         this.renewals = renewals;
         this.jobs = jobs;
         this.secrets = secrets;
-        changes = new DiskChanges(grid, this, rentals);
+        userBudgets = new UserBudgets(grid);
+        diskCopies = new DiskCopies(grid);
+        changes = new DiskChanges(grid, this, rentals, userBudgets, diskCopies);
         costs = new InstanceCosts(grid, this, rentals, renewals);
         specs = new InstanceSpecs(grid, rentals.hours());
+        urlGrants = new UrlGrants(grid, grid.runtime, grid.actor, grid.jobs, grid.deployments, grid.instances);
+        diskRent = new DiskRent(grid);
     }
 
     /** What owners can do to their disks. */
@@ -133,10 +140,6 @@ public final class Instances {
         return place;
     }
 
-    static long diskMicros(Instance instance, long seconds) {
-        return Amounts.valueMicros(instance.diskPriceMicros, instance.diskGb, Math.max(0, seconds));
-    }
-
     /** Creates an instance or starts it again. A repeated request changes nothing. */
     public Instance start(int accountId, StartInstance request) {
         return start(accountId, new Disks.StartInstance(request, Optional.empty(), Optional.empty()));
@@ -165,14 +168,13 @@ public final class Instances {
         secret.putAll(request.spec().secrets().orElse(Map.of()));
         Optional<Instance> before = find(accountId, draft.name);
         Instance instance = draft.id == 0 ? create(draft, place) : grid.changed(draft);
-        before.ifPresent(old -> new UrlGrants(grid).onRestart(old, instance));
+        before.ifPresent(old -> urlGrants.onRestart(old, instance));
         boolean mayLaunch = changes.prepareStart(instance, place);
         grid.ownership.noteMaker(instance);
         secrets.seal(instance, Jobs.environment(secret));
         Requests.remember(grid.sql(), accountId, key, START_REQUEST, instance.id);
         instance.leaseId = 0;
-        new WorkloadStates(grid)
-                .move(instance, InstanceState.WAITING, place.obstacle().orElse(null));
+        grid.workloads.move(instance, InstanceState.WAITING, place.obstacle().orElse(null));
         if (mayLaunch) {
             launch(instance);
         }
@@ -211,7 +213,7 @@ public final class Instances {
                 && secrets.open(draft).isEmpty()) {
             throw GridErrors.WRONG_STATE.because("the venue has lost the key to its secrets; give them again");
         }
-        disk(draft).ifPresent(new UserBudgets(grid)::requireOwn);
+        disk(draft).ifPresent(userBudgets::requireOwn);
         if (!draft.isFilesOnly) {
             rentals.hours().checkBudget(draft.accountId, Amounts.micros("held", quote.held()));
         }
@@ -269,7 +271,7 @@ public final class Instances {
         }
         lease.jobs.add(grid.jobs.add(job));
         grid.diskFiles.mountVolumes(instance, job);
-        new DiskCopies(grid).onStart(instance);
+        diskCopies.onStart(instance);
         secrets.seal(job, secrets.open(instance).orElse(Map.of()));
         lease.stopWhenIdle(instance.idleMinutes, grid.nowS());
         if (!instance.isFilesOnly) {
@@ -279,7 +281,7 @@ public final class Instances {
                             .or(() -> Optional.ofNullable(instance.budgetMicros)));
             instance.priceMicros = lease.priceMicros();
         }
-        new WorkloadStates(grid).move(instance, InstanceState.STARTING, null);
+        grid.workloads.move(instance, InstanceState.STARTING, null);
         instance.leaseId = lease.id;
         instance.jobId = job.id;
         instance.diskRetryS = 0;
@@ -300,7 +302,7 @@ public final class Instances {
                         + (instance.isSaved()
                                 ? " is stopped, and its disk is saved at the venue"
                                 : " has no disk: " + instance.message)));
-        new UserBudgets(grid).requireOwn(disk);
+        userBudgets.requireOwn(disk);
         if (!instance.isPlaced()) {
             discard(instance, InstanceState.FAILED, "it was stopped before its first start");
             return;
@@ -332,12 +334,12 @@ public final class Instances {
         if (instance.leaseId != 0) {
             Job job = grid.jobs.find(instance.jobId).orElseThrow();
             if (job.hasRun || job.exitCode != null) {
-                new DiskRent(grid).show(instance);
+                diskRent.show(instance);
             }
             jobs.cancel(job);
             FileVisits.giveBack(grid, grid.leases.find(instance.leaseId).orElseThrow());
         }
-        new WorkloadStates(grid).move(instance, InstanceState.STOPPED, reason);
+        grid.workloads.move(instance, InstanceState.STOPPED, reason);
         instance.leaseId = 0;
     }
 
@@ -351,16 +353,16 @@ public final class Instances {
 
     /** Sets after how many idle minutes an instance stops; 0 for never. */
     public void setAutostop(Instance instance, int minutes) {
-        disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
+        disk(instance).ifPresent(userBudgets::requireOwn);
         grid.changed(instance).idleMinutes = minutes;
         machines(instance).ifPresent(lease -> grid.changed(lease).stopWhenIdle(minutes, grid.nowS()));
     }
 
     /** Stops an instance and deletes its disk. */
     public void delete(Instance instance) {
-        disk(instance).ifPresent(new UserBudgets(grid)::requireOwn);
+        disk(instance).ifPresent(userBudgets::requireOwn);
         discard(instance, InstanceState.STOPPED, null);
-        new DiskCopies(grid).delete(instance);
+        diskCopies.delete(instance);
         instance.forget();
     }
 
@@ -368,10 +370,10 @@ public final class Instances {
     void discard(Instance instance, InstanceState state, String reason) {
         halt(instance, reason);
         disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the disk is deleted"));
-        new DiskRent(grid).close(instance, state == InstanceState.EXPIRED);
-        new WorkloadStates(grid).move(instance, instance.storage.copy == null ? state : InstanceState.STOPPED, reason);
+        diskRent.close(instance, state == InstanceState.EXPIRED);
+        grid.workloads.move(instance, instance.storage.copy == null ? state : InstanceState.STOPPED, reason);
         instance.goneS = grid.nowS();
-        new DiskCopies(grid).onDiskGone(instance);
+        diskCopies.onDiskGone(instance);
     }
 
     /** The lease of its machines, unless that is over. */

@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Tasks.CheckLease;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Benchmark;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;
@@ -92,7 +91,7 @@ public record GradeChecks(Grid grid, Jobs jobs) {
                                 .orElse(" could not be measured"));
             }
         }
-        new WorkloadStates(grid).setResult(job, verdicts.isEmpty() ? job.state : JobState.FAILED, job.message);
+        grid.workloads.setResult(job, verdicts.isEmpty() ? job.state : JobState.FAILED, job.message);
         job.message = verdicts.isEmpty() ? "every node meets its grade" : String.join("; ", verdicts);
     }
 

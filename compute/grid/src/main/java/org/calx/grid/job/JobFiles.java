@@ -28,7 +28,6 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Texts;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /** Who may read and write which of jobs' files, and which archive holds a job's outputs. */
@@ -157,7 +156,7 @@ public record JobFiles(Grid grid, FileStore files) {
 
     private void notifyBuyer(Job job, String state) {
         Notice notice = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state);
-        Notices.add(grid.runtime, grid.sql(), job.accountId, "job " + job.id + "." + job.attempt + " " + state, notice);
+        grid.notifier.add(job.accountId, "job " + job.id + "." + job.attempt + " " + state, notice);
     }
 
     /** An earlier attempt's outputs are wanted until a later one has delivered some, or has succeeded without a loss. */

@@ -10,8 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -102,20 +103,20 @@ final class JobPorts {
     }
 
     /** Gives a new job the URLs of its name. If another job of its user has them, its number is added to the name. */
-    static void publish(Grid grid, Job job, Map<String, Integer> ports) {
+    static void publish(Transactions transactions, Table<Job> jobs, Job job, Map<String, Integer> ports) {
         if (ports.isEmpty()) {
             return;
         }
         String endpoint = "job-" + job.userId + "/" + job.name;
-        while (isTaken(grid, job, endpoint)) {
+        while (isTaken(jobs, job, endpoint)) {
             endpoint += "-" + job.id;
         }
-        grid.changed(job).ports = ports;
+        transactions.changed(job).ports = ports;
         job.endpoint = endpoint;
     }
 
-    private static boolean isTaken(Grid grid, Job job, String endpoint) {
-        return grid.jobs.open().stream()
+    private static boolean isTaken(Table<Job> jobs, Job job, String endpoint) {
+        return jobs.open().stream()
                 .anyMatch(
                         other -> other.isOpen() && other.accountId == job.accountId && endpoint.equals(other.endpoint));
     }

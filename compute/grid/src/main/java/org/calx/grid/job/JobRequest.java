@@ -101,12 +101,13 @@ record JobRequest(
     }
 
     private static void checkProviders(Grid grid, int accountId, JobProviders providers, Optional<Long> leaseId) {
-        providers.check(grid);
+        providers.check(grid.clusters);
         if (leaseId.isEmpty()) {
-            providers.requireServing(grid, accountId);
+            providers.requireServing(grid.clusters, grid.providers, accountId);
         }
         leaseId.flatMap(grid.leases::find)
-                .filter(lease -> lease.holder() == accountId && !providers.allows(grid, grid.cluster(lease.clusterId)))
+                .filter(lease ->
+                        lease.holder() == accountId && !providers.allows(grid.clusters, grid.cluster(lease.clusterId)))
                 .ifPresent(lease -> {
                     throw new IllegalArgumentException(
                             "lease " + lease.id + " is at provider " + lease.clusterId + ", which the file leaves out");

@@ -1,11 +1,6 @@
 package org.calx.grid.job;
 
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +12,6 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.LeaseUse;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.internal.workloads.Restarts;
 import org.calx.grid.market.Leases;
@@ -38,7 +32,6 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiException;
-import org.calx.support.internal.limits.LimitReachedException;
 
 /** Queues jobs on leases, and keeps what agents report of them. */
 public final class Jobs {
@@ -46,20 +39,21 @@ public final class Jobs {
     /** Keeps the sum of many attempts' offsets from overflowing. */
     private static final long MAX_LOG_OFFSET = 1L << 48;
 
-    private static final long LOGS_KEPT_S = Duration.ofDays(30).toSeconds();
     /** How long a job waits for a lease that its provider cannot deliver. */
     private static final long MAX_FAULT_S = 300;
 
     private static final int MAX_OPEN_PER_LEASE = 100;
     static final int MAX_ENV_CHARS = 16_000;
-    private static final int PIECES_PER_READ = 16;
-    private static final byte[] CUT =
-            "\n[the middle of output beyond 16 MiB is not kept]\n".getBytes(StandardCharsets.UTF_8);
 
     private final Grid grid;
     private final Hours leases;
     private final Folders folders;
     private final JobSecrets secrets;
+    private final Restarts restarts;
+    private final Reconnects reconnects;
+    private final JobLogs jobLogs;
+    private final FailedStarts failedStarts;
+    private final GradeChecks gradeChecks;
 
     /** Runs the jobs of this grid. */
     public Jobs(Grid grid, Leases leases, Folders folders) {
@@ -72,6 +66,11 @@ public final class Jobs {
         this.grid = grid;
         this.leases = leases;
         this.folders = folders;
+        restarts = new Restarts(grid, grid.clock, grid.leaseStates, grid.workloads, grid.leases, grid.jobs);
+        reconnects = new Reconnects(grid.clock, grid.runtime);
+        jobLogs = new JobLogs(grid, grid.clock, grid.runtime, secrets);
+        failedStarts = new FailedStarts(grid);
+        gradeChecks = new GradeChecks(grid, this);
     }
 
     /** Queues a job, and rents its machines if it has no lease. A repeated request returns the first job. */
@@ -170,7 +169,7 @@ public final class Jobs {
 
     /** Fails the jobs that have run for their time limit, or have waited too long for a faulty lease. Their agents then stop them. */
     public void endOverdue() {
-        new Restarts(grid).doWork();
+        restarts.doWork();
         List<Job> overdue = grid.jobs.open().stream().filter(this::isOverdue).toList();
         if (!overdue.isEmpty()) {
             grid.transact(() -> {
@@ -193,7 +192,7 @@ public final class Jobs {
 
     private boolean isOverdue(Job job) {
         if (job.state == JobState.RUNNING) {
-            return new Reconnects(grid).isPastTimeLimit(job);
+            return reconnects.isPastTimeLimit(job);
         }
         Lease lease = grid.leases.get(job.leaseId);
         return hasLostSecrets(job)
@@ -225,7 +224,7 @@ public final class Jobs {
             grid.changed(job).logBytes += report.logOffset() - job.attemptBytes;
             job.attemptBytes = report.logOffset();
         }
-        append(
+        jobLogs.append(
                 grid.changed(job),
                 Arrays.copyOfRange(
                         data, (int) Math.min(data.length, job.attemptBytes - report.logOffset()), data.length));
@@ -238,7 +237,7 @@ public final class Jobs {
         job.loggedAttempt = isFinal ? job.attempt : job.loggedAttempt;
 
         job.hasRun |= report.state() == JobState.RUNNING;
-        if (new Restarts(grid).onReport(job, report)) {
+        if (restarts.onReport(job, report)) {
             return new JobAck(report.logOffset() + data.length);
         }
         job.sealedSecrets = isFinal ? null : job.sealedSecrets;
@@ -247,17 +246,17 @@ public final class Jobs {
             job.failureCause = FailureCause.decode(report.message());
             job.startedS = job.state == JobState.RUNNING ? job.startedS : grid.nowS();
             finish(job, report.state(), message);
-            new FailedStarts(grid).onEnded(job);
+            failedStarts.onEnded(job);
             if (job.isCheck && job.exitCode != null) {
-                new GradeChecks(grid, this).judge(job);
+                gradeChecks.judge(job);
             }
         } else if (job.isCutShort && report.exitCode().isPresent() && isFinal) {
             // It had ended by itself before its lease did, while its agent was away.
             job.isCutShort = false;
             job.exitCode = report.exitCode().get();
-            new WorkloadStates(grid).setResult(job, report.state(), message);
+            grid.workloads.setResult(job, report.state(), message);
         } else if (job.isOpen()) {
-            new WorkloadStates(grid).observe(job, report.state(), message);
+            grid.workloads.observe(job, report.state(), message);
         }
         return new JobAck(job.attemptBytes);
     }
@@ -286,71 +285,6 @@ public final class Jobs {
                         && grid.leases.find(job.leaseId).orElseThrow().clusterId == cluster.id);
     }
 
-    private void append(Job job, byte[] reported) {
-        job.attemptBytes += reported.length;
-        byte[] data = reported.length == 0 ? reported : withinShare(job, reported);
-        if (data.length == 0) {
-            return;
-        }
-        grid.sql()
-                .update(
-                        "INSERT INTO job_log VALUES (?, ?, ?, ?)",
-                        job.id,
-                        job.logBytes,
-                        masked(job, data),
-                        grid.nowS());
-        job.logBytes += data.length;
-        if (job.logBytes > 2 * KEPT_LOG_BYTES) {
-            grid.sql()
-                    .update(
-                            "DELETE FROM job_log WHERE job = ? AND start >= ? AND start < ?",
-                            job.id,
-                            KEPT_LOG_BYTES,
-                            job.logBytes - KEPT_LOG_BYTES);
-        }
-    }
-
-    /** Output that does not fit leaves a gap with one line in it. Rejecting the report would keep the job, and its bill, from ending. */
-    private byte[] withinShare(Job job, byte[] data) {
-        boolean hadGap = job.hasLogGap;
-        try {
-            grid.runtime.shares().chargeWork(job.accountId, data.length);
-            job.hasLogGap = false;
-            return data;
-        } catch (LimitReachedException e) {
-            job.hasLogGap = true;
-            return (hadGap ? "" : "\n[output is not kept: " + e.getMessage() + "]\n").getBytes(StandardCharsets.UTF_8);
-        }
-    }
-
-    /** A secret may have begun in the last stored piece, which is then masked too. */
-    private byte[] masked(Job job, byte[] data) {
-        if (job.sealedSecrets == null) {
-            return data;
-        }
-        byte[] last = grid.sql()
-                .first(
-                        "SELECT data FROM job_log WHERE job = ? ORDER BY start DESC LIMIT 1",
-                        row -> row.getBytes(1),
-                        job.id)
-                .orElse(new byte[0]);
-        byte[] both = secrets.mask(
-                job,
-                ByteBuffer.allocate(last.length + data.length)
-                        .put(last)
-                        .put(data)
-                        .array());
-        if (!Arrays.equals(both, 0, last.length, last, 0, last.length)) {
-            grid.sql()
-                    .update(
-                            "UPDATE job_log SET data = ? WHERE job = ? AND start = ?",
-                            Arrays.copyOf(both, last.length),
-                            job.id,
-                            job.logBytes - last.length);
-        }
-        return Arrays.copyOfRange(both, last.length, both.length);
-    }
-
     /** A piece of the folder of a job that the cluster runs. A cluster that the lease has left gets none. */
     public Chunk folder(Cluster cluster, GetFolder request) {
         Job job = placed(cluster, grid.jobs.find(request.jobId()), request.jobId());
@@ -369,35 +303,12 @@ public final class Jobs {
 
     /** Output from an offset on. */
     public Logs logs(Job job, long offset) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        long firstStart =
-                grid.sql().number("SELECT MAX(start) FROM job_log WHERE job = ? AND start <= ?", job.id, offset);
-        long[] endOfLast = {offset};
-        List<Long> ends = grid.sql()
-                .query(
-                        "SELECT start, data FROM job_log WHERE job = ? AND start >= ? ORDER BY start LIMIT ?",
-                        row -> {
-                            byte[] data = row.getBytes(2);
-                            if (row.getLong(1) > endOfLast[0] && endOfLast[0] >= KEPT_LOG_BYTES) {
-                                out.writeBytes(CUT);
-                            }
-                            endOfLast[0] = Math.max(endOfLast[0], row.getLong(1) + data.length);
-                            int skipped = Math.clamp(offset - row.getLong(1), 0, data.length);
-                            out.write(data, skipped, data.length - skipped);
-                            return row.getLong(1) + data.length;
-                        },
-                        job.id,
-                        firstStart,
-                        PIECES_PER_READ);
-        return new Logs(
-                job.view(),
-                Base64.getEncoder().encodeToString(out.toByteArray()),
-                ends.isEmpty() ? offset : Math.max(offset, ends.getLast()));
+        return jobLogs.read(job, offset);
     }
 
     /** Deletes old output and folders. */
     public void prune() {
-        grid.sql().update("DELETE FROM job_log WHERE time_s < ?", grid.outages().startS(grid.nowS(), LOGS_KEPT_S));
+        jobLogs.prune();
         folders.prune();
     }
 }

@@ -7,7 +7,6 @@ import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Volume;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.support.internal.limits.TrustLevel;
 
 /** Deletes the volumes that an unfunded account keeps above its quota, after two notices. Needs a transaction. */
@@ -72,7 +71,7 @@ record VolumeExpiry(Grid grid, FileStore files) {
     }
 
     private void notify(Account account, Notice notice) {
-        Notices.add(grid.runtime, grid.sql(), id(account), "volumes " + account.id + " " + grid.nowS(), notice);
+        grid.notifier.add(id(account), "volumes " + account.id + " " + grid.nowS(), notice);
     }
 
     private static int id(Account account) {

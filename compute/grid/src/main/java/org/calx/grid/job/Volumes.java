@@ -46,7 +46,7 @@ public record Volumes(Grid grid, FileStore files) {
         Job job = grid.jobs.find(volume.jobId()).orElseThrow();
         return job.isOpen()
                 || job.isDelivering()
-                        && !new Reconnects(grid)
+                        && !new Reconnects(grid.clock, grid.runtime)
                                 .isGone(grid.cluster(
                                         grid.leases.find(job.leaseId).orElseThrow().clusterId));
     }

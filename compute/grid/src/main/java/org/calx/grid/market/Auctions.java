@@ -16,7 +16,6 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Selling.AuctionView;
 import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Selling.PlaceBid;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
@@ -62,7 +61,7 @@ public final class Auctions {
                                 "must be in the future and not after start_s, which must be within 366 days");
                     }
                     Lease lot = lot(cluster, request).lease(cluster.accountId, Lease.Origin.AUCTION, null);
-                    new LeaseStates(grid).move(lot, LeaseState.RESERVED);
+                    grid.leaseStates.move(lot, LeaseState.RESERVED);
                     leases.open(lot);
                     Auction auction = new Auction();
                     auction.accountId = cluster.accountId;
@@ -216,7 +215,7 @@ public final class Auctions {
             grid.note(bid, "won " + placements.size() + " nodes at " + Amounts.decimal(auction.clearingMicros));
             bid.begin(lot.startS, auction.clearingMicros);
             bid.replacePlacements(placements, grid.nowS());
-            new LeaseStates(grid).move(bid, LeaseState.RESERVED);
+            grid.leaseStates.move(bid, LeaseState.RESERVED);
             grid.attach(bid);
             settlement.releaseSurplus(bid);
         });

@@ -7,16 +7,26 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.state.Actor;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /** Lets a rental take a standing offer of the lease book. The offer changes only once the rent is held. */
-record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) implements StandingOffers {
+record BookRentals(
+        GridClock clock,
+        Actor actor,
+        Table<Cluster> clusters,
+        Table<Lease> leases,
+        Table<Order> orders,
+        LeaseBook book,
+        IdleOffers idle)
+        implements StandingOffers {
     @Override
     public Optional<Match> best(Want want, boolean resold, Predicate<Cluster> admits) {
         if (want.tier() != Tier.STANDARD) {
@@ -32,11 +42,11 @@ record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) implements Standi
 
     private Optional<Match> first(Stream<Order> offers, Want want, boolean resold, Predicate<Cluster> admits) {
         return offers.takeWhile(offer -> offer.priceMicros <= want.maxPriceMicros())
-                .filter(offer -> !grid.actor.isAccount(offer.accountId)
+                .filter(offer -> !actor.isAccount(offer.accountId)
                         && (resold || !offer.isResale)
                         && (offer.renter == null || offer.renter.state != LeaseState.PENDING)
-                        && want.accepts(grid.cluster(offer.clusterId))
-                        && admits.test(grid.cluster(offer.clusterId)))
+                        && want.accepts(clusters.require(offer.clusterId))
+                        && admits.test(clusters.require(offer.clusterId)))
                 .flatMap(offer -> match(offer, want).stream())
                 .findFirst();
     }
@@ -49,7 +59,7 @@ record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) implements Standi
         int nodes = want.units() / window.nodeGpus();
         if (want.units() % window.nodeGpus() != 0
                 || offer.isRunning
-                || offer.dueS() <= grid.nowS()
+                || offer.dueS() <= clock.nowS()
                 || offer.allOrNothing && (nodes != offer.openNodes() || !window.equals(offer.window))) {
             return Optional.empty();
         }
@@ -61,15 +71,16 @@ record BookRentals(Grid grid, LeaseBook book, IdleOffers idle) implements Standi
                                 .count()
                         <= 1
                 && taken.stream().allMatch(placement -> want.minShare().isMetBy(placement.node));
-        Match.Offer source = new Match.Offer(offer, grid.leases.get(offer.leaseId));
+        Match.Offer source = new Match.Offer(offer, leases.get(offer.leaseId));
         return fits
-                ? Optional.of(new Match(want, grid.cluster(offer.clusterId), taken, offer.priceMicros, null, source))
+                ? Optional.of(
+                        new Match(want, clusters.require(offer.clusterId), taken, offer.priceMicros, null, source))
                 : Optional.empty();
     }
 
     @Override
     public boolean take(Lease lease) {
-        Order offer = grid.orders.get(lease.offerId);
+        Order offer = orders.get(lease.offerId);
         if (offer == null
                 || !offer.isOpen()
                 || offer.accountId == lease.accountId

@@ -6,36 +6,46 @@ import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.ContractDamages;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** Settles the two-way contracts of an account whose default is declared. */
-record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities securities, ContractDamages damages) {
+record ContractCloseOuts(
+        Transactions transactions,
+        ContractValues contractValues,
+        Table<Lease> leases,
+        Table<FirmContract> contractTable,
+        ContractNotices contractNotices,
+        FirmContracts contracts,
+        ContractSecurities securities,
+        ContractDamages damages) {
     /** Settles all at one price, the defaulter's losses first, so that its gains net against them. Returns false while a hold is unanswered. */
     boolean closeOut(int accountId) {
-        List<FirmContract> open = grid.contracts.open().stream()
+        List<FirmContract> open = contractTable.open().stream()
                 .filter(contract -> contract.isOpen() && contract.isTwoWay && contract.hasUnpaidMonths())
                 .filter(contract -> contract.accountId == accountId
                         || contract.provider.accountId == accountId && contract.runOnS == 0)
                 .sorted(Comparator.comparingLong(
-                        contract -> new ContractValue(grid, contract).riseMicros(Month::isUnpaid)
+                        contract -> contractValues.of(contract).riseMicros(Month::isUnpaid)
                                 * (contract.accountId == accountId ? 1 : -1)))
                 .toList();
         if (open.stream().anyMatch(contract -> contract.buyer.isWaiting() || contract.provider.isWaiting())) {
             return false;
         }
         for (FirmContract contract : open) {
-            ContractValue value = new ContractValue(grid, contract);
+            ContractValue value = contractValues.of(contract);
             if (contract.accountId == accountId) {
                 contracts.terminate(contract, ContractSide.BUYER, "the venue has declared the buyer's default");
             } else if (contract.cureDueS != 0) {
                 contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
             } else if (value.isPriced()) {
-                runOn(grid.changed(contract), value);
+                runOn(transactions.changed(contract), value);
             }
             contracts.retry(contract, accountId);
         }
@@ -56,7 +66,7 @@ record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities 
         contract.pricing = ContractPricing.INDEX;
         contract.priceMicros = contract.basisMicros;
         repriced.forEach(month -> month.priceMicros = null);
-        Lease lot = grid.changed(grid.leases.get(contract.id));
+        Lease lot = transactions.changed(leases.get(contract.id));
         lot.begin(lot.startS, value.priceMicros(unpaid.getFirst()));
         if (contract.paymentDueS != 0) {
             unpaid.getFirst().priceMicros = lot.priceMicros();
@@ -72,6 +82,6 @@ record ContractCloseOuts(Grid grid, FirmContracts contracts, ContractSecurities 
                         .formatted(
                                 Amounts.decimal(Math.abs(riseMicros)),
                                 riseMicros > 0 ? "buyer" : "provider's creditors");
-        new ContractNotices(grid).both(contract, "runs_on", Math.abs(riseMicros), 0);
+        contractNotices.both(contract, "runs_on", Math.abs(riseMicros), 0);
     }
 }

@@ -11,14 +11,17 @@ import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.margin.WideMath;
 import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.ProtocolVersion;
+import org.calx.service.ServiceRuntime;
 import org.calx.view.AccountView;
 import org.calx.view.ProductView;
 
@@ -33,7 +36,10 @@ final class ContractHedges {
     /** Leaves most of the client's window to payments. */
     private static final int MAX_IN_FLIGHT = 256;
 
-    private final Grid grid;
+    private final ServiceRuntime runtime;
+    private final Settings settings;
+    private final ContractValues contractValues;
+    private final Table<FirmContract> contracts;
     private final List<CompletableFuture<?>> inFlight = new ArrayList<>();
 
     private record Key(int accountId, int productId, long contractId) {
@@ -45,13 +51,17 @@ final class ContractHedges {
     /** One day of an account's futures on one side. */
     private record Day(int accountId, int productId, int sign, long day) {}
 
-    ContractHedges(Grid grid) {
-        this.grid = grid;
+    ContractHedges(
+            ServiceRuntime runtime, Settings settings, ContractValues contractValues, Table<FirmContract> contracts) {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.contractValues = contractValues;
+        this.contracts = contracts;
     }
 
     void doWork() {
         inFlight.removeIf(CompletableFuture::isDone);
-        var venue = grid.runtime.venue();
+        var venue = runtime.venue();
         if (!inFlight.isEmpty() || venue.venue().protocolVersion() < ProtocolVersion.KEPT_PROMISES.number()) {
             return;
         }
@@ -59,11 +69,10 @@ final class ContractHedges {
         Map<Key, SetContractHedge> left = new HashMap<>();
         known.forEach(row -> left.put(Key.of(row), row));
         Map<Day, Long> matchedUnitS = new HashMap<>();
-        for (FirmContract contract : grid.contracts.open()) {
+        for (FirmContract contract : contracts.open()) {
             for (ContractSide side : ContractSide.values()) {
-                grid.runtime
-                        .underlyings()
-                        .product(venue.listings(), contract.model, grid.settings.currency())
+                runtime.underlyings()
+                        .product(venue.listings(), contract.model, settings.currency())
                         .flatMap(product -> wanted(contract, side, product, matchedUnitS))
                         .filter(row -> !row.equals(left.remove(Key.of(row))))
                         .ifPresent(this::send);
@@ -77,8 +86,7 @@ final class ContractHedges {
 
     private void send(SetContractHedge row) {
         if (inFlight.size() < MAX_IN_FLIGHT) {
-            inFlight.add(grid.runtime
-                    .client()
+            inFlight.add(runtime.client()
                     .setContractHedge(
                             row.accountId(),
                             row.productId(),
@@ -101,7 +109,7 @@ final class ContractHedges {
                 .dropWhile(isWhole.negate())
                 .takeWhile(isWhole)
                 .toList();
-        ContractValue value = new ContractValue(grid, contract);
+        ContractValue value = contractValues.of(contract);
         if (!counts(contract, side)
                 || months.isEmpty()
                 || !value.isPriced()
@@ -120,7 +128,7 @@ final class ContractHedges {
                         0,
                         contract.provider.securityMicros() - Math.max(0, value.riseMicros(month -> month.leaseId != 0)))
                 : contract.buyer.securityMicros();
-        AccountView account = grid.runtime.venue().accounts().get(contract.party(side).accountId);
+        AccountView account = runtime.venue().accounts().get(contract.party(side).accountId);
         long hedgedUnitS = 0;
         for (Month month : gainMicros > 0 ? months : List.<Month>of()) {
             hedgedUnitS += hedgedUnitS(account, product, month, sign * contract.gpus, matchedUnitS);

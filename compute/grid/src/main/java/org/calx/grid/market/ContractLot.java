@@ -11,10 +11,8 @@ import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
-import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Grid;
@@ -81,7 +79,8 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
 
     /** What the provider gets for an hour of a window. */
     private long costMicros(long startS) {
-        return new ContractValue(grid, contract)
+        return grid.contractValues
+                .of(contract)
                 .priceMicros(months(startS, startS + 1).getFirst());
     }
 
@@ -141,7 +140,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
                 .map(placements -> Slices.match(lot.model, placements, month.priceMicros)
                         .lease(contract.accountId, Lease.Origin.HEDGE, null))
                 .toList();
-        long rentMicros = new ContractValue(grid, contract).rentMicros(month);
+        long rentMicros = grid.contractValues.of(contract).rentMicros(month);
         for (Lease lease : parts) {
             long micros = lease == parts.getLast()
                     ? rentMicros
@@ -149,11 +148,15 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
             rentMicros -= micros;
             lease.becomeMonthOf(lot, contract.userId);
             leases.journal.fund(Purpose.RENT, Held.security(contract, contract.buyer), Held.rent(lease), micros);
-            new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+            grid.leaseStates.move(lease, LeaseState.RESERVED);
             leases.open(lease);
             grid.note(lease, "month " + (contract.months.indexOf(month) + 1) + " of contract " + contract.id);
         }
-        new Successions(grid, leases).onPaid(parts.getFirst(), new LateMonths(grid).keptIn(contract, month));
+        new Successions(grid, leases)
+                .onPaid(
+                        parts.getFirst(),
+                        new LateMonths(grid.clock, grid.customers, grid.leases, grid.contracts)
+                                .keptIn(contract, month));
         markPaid(month, parts.getFirst());
         if (lot.isOpen()) {
             for (Placement past : lot.during(0, month.endS)) {

@@ -31,9 +31,9 @@ record ContractRules(Grid grid) {
         Lease first = grid.leases.find(lease.contract()).orElse(lease);
         if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
             if (first.agreedCurveMicros.isEmpty()) {
-                first.agreeDecay(ModelCurve.decayPpm(grid, lease.model));
+                first.agreeDecay(grid.curves.decayPpm(lease.model));
             }
-            ModelCurve curve = new ModelCurve(grid, lease.model, first.agreedDecayPpm);
+            ModelCurve curve = grid.curves.of(lease.model, first.agreedDecayPpm);
             if (!curve.isEmpty()) {
                 long meanMicros = curve.meanMicros(fromS, toS);
                 var before = first.agreedCurveMicros.floorEntry(fromS);

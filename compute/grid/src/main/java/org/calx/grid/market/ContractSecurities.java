@@ -14,16 +14,27 @@ import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.ContractValues;
+import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Party;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
 import org.calx.service.method.ApiException;
 
 /** Keeps the security of firm contracts at what the curve requires. */
-record ContractSecurities(Grid grid, GridJournal journal) {
+record ContractSecurities(
+        Transactions transactions,
+        GridClock clock,
+        Customers customers,
+        ContractValues contractValues,
+        Table<FirmContract> contracts,
+        ContractNotices contractNotices,
+        GridJournal journal) {
     /** How long after a rejected hold the next one is tried. */
     static final long RETRY_S = Amounts.HOUR_S;
 
@@ -35,7 +46,7 @@ record ContractSecurities(Grid grid, GridJournal journal) {
 
     /** Asks for a party's cash, which may be an instalment, security, or both. */
     void hold(FirmContract contract, Party party, long rentMicros, long securityMicros) {
-        grid.changed(contract);
+        transactions.changed(contract);
         party.requestHold(rentMicros, securityMicros);
         journal.requestHold(
                 Escrow.Kind.CONTRACT,
@@ -65,13 +76,13 @@ record ContractSecurities(Grid grid, GridJournal journal) {
         long requiredMicros = value.requiredMicros(side);
         long missingMicros = requiredMicros - party.securityMicros() - value.titlesMicros(side);
         if (missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN) {
-            if (grid.nowS() >= party.callRetryS) {
+            if (clock.nowS() >= party.callRetryS) {
                 hold(contract, party, 0, missingMicros);
             }
             return;
         }
         if (party.callDueS != 0) {
-            grid.changed(contract);
+            transactions.changed(contract);
             party.callDueS = 0;
         }
         long surplusMicros = Math.min(party.heldMicros - keptMicros(contract, side), -missingMicros);
@@ -90,9 +101,9 @@ record ContractSecurities(Grid grid, GridJournal journal) {
         DamagesTest test = contract.damagesTest;
         if (test == null
                 || !contract.isTendered()
-                || !test.isPending(grid.nowS(), contract.months.getLast().startS)
-                || grid.account(contract.accountId).closeOut != null
-                || grid.account(contract.provider.accountId).closeOut != null) {
+                || !test.isPending(clock.nowS(), contract.months.getLast().startS)
+                || customers.account(contract.accountId).closeOut != null
+                || customers.account(contract.provider.accountId).closeOut != null) {
             return 0;
         }
         return Math.clamp(
@@ -102,13 +113,13 @@ record ContractSecurities(Grid grid, GridJournal journal) {
     /** Gives notice of a call, and asks for half as much, so that it takes what cash there is, such as rent that comes in. */
     void onRejectedCall(FirmContract contract, ContractSide side, long micros) {
         Party party = contract.party(side);
-        party.callRetryS = grid.nowS() + RETRY_S;
+        party.callRetryS = clock.nowS() + RETRY_S;
         if (party.callDueS == 0) {
-            party.callDueS = grid.nowS() + FirmContract.CURE_S;
+            party.callDueS = clock.nowS() + FirmContract.CURE_S;
             String state = side == ContractSide.BUYER ? "buyer_called" : "provider_called";
-            new ContractNotices(grid).both(contract, state, micros, party.callDueS);
+            contractNotices.both(contract, state, micros, party.callDueS);
         }
-        if (micros / 2 > new ContractValue(grid, contract).requiredMicros(side) / MIN_TRANSFER_ONE_IN) {
+        if (micros / 2 > contractValues.of(contract).requiredMicros(side) / MIN_TRANSFER_ONE_IN) {
             hold(contract, party, 0, micros / 2);
         }
     }
@@ -119,7 +130,7 @@ record ContractSecurities(Grid grid, GridJournal journal) {
      * @param keptMicros what stays held of the provider's own cash
      */
     void releaseAll(FirmContract contract, long keptMicros) {
-        Posting posting = journal.begin(GridEntryType.RELEASE, grid.changed(contract));
+        Posting posting = journal.begin(GridEntryType.RELEASE, transactions.changed(contract));
         long stayingMicros =
                 contract.financing == FirmContract.Financing.DEPOSIT_WAITS ? contract.provider.heldMicros : keptMicros;
         for (Party party : List.of(contract.buyer, contract.provider)) {
@@ -135,7 +146,7 @@ record ContractSecurities(Grid grid, GridJournal journal) {
 
     /** Raises a third party's guarantee to an amount. A repeat changes nothing. */
     ContractGuarantee guarantee(int accountId, GuaranteeContract request) {
-        FirmContract contract = Optional.ofNullable(grid.contracts.get(request.contractId()))
+        FirmContract contract = Optional.ofNullable(contracts.get(request.contractId()))
                 .filter(found -> found.isTendered() && found.state == FirmContractState.ACTIVE)
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("there is no active contract " + request.contractId()));
         Party party = contract.party(request.side());
@@ -152,7 +163,7 @@ record ContractSecurities(Grid grid, GridJournal journal) {
             if (heldMicros == 0 && party.guaranteesMicros.size() >= MAX_GUARANTORS) {
                 throw GridErrors.LIMIT_REACHED.because("a party has at most " + MAX_GUARANTORS + " guarantors");
             }
-            grid.changed(contract);
+            transactions.changed(contract);
             party.pendingGuaranteesMicros.put(accountId, addedMicros);
             journal.requestHold(
                     Escrow.Kind.CONTRACT, Purpose.BOND, Held.guarantee(contract, party, accountId), addedMicros);

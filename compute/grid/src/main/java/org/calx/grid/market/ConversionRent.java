@@ -2,7 +2,6 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.FirmContract;
@@ -21,7 +20,8 @@ import org.calx.view.InstrumentView;
  * before the futures trade, and the rest as it becomes free. Until then the lease cannot be resold or financed. If it starts before the
  * next settlement, the deposit also pays for the hours until then.
  */
-record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
+record ConversionRent(
+        Grid grid, Leases leases, Settlement settlement, ConversionSecurity conversionSecurity, ContractRules rules) {
     private static final long MAX_WAIT_S = 72 * Amounts.HOUR_S;
     private static final long RETRY_S = 600;
 
@@ -42,7 +42,7 @@ record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
 
     /** Gives up the lease, and returns both sides' money. */
     void reject(Conversion conversion, Lease lease, String reason) {
-        new ConversionSecurity(grid, leases.journal).release(conversion);
+        conversionSecurity.release(conversion);
         leases.reject(lease, reason);
     }
 
@@ -89,7 +89,7 @@ record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
                             .formatted(Amounts.decimal(dueMicros(lease)), Instant.ofEpochSecond(conversion.dueByS)));
             if (conversion.dueByS > lease.startS) {
                 lease.awaitRent(true);
-                new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+                grid.leaseStates.move(lease, LeaseState.RESERVED);
             }
             collect(conversion);
         } else {
@@ -107,7 +107,7 @@ record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
         grid.changed(conversion).collectS = Math.min(grid.nowS() + RETRY_S, conversion.dueByS);
         if (lease == null || lease.isOver()) {
             conversion.dueByS = 0;
-            new ConversionSecurity(grid, leases.journal).release(conversion);
+            conversionSecurity.release(conversion);
         } else if (lease.pendingMicros == 0) {
             Currency currency = grid.settings.currency();
             AccountView buyer = grid.runtime.venue().accounts().get(conversion.buyer);
@@ -150,10 +150,10 @@ record ConversionRent(Grid grid, Leases leases, Settlement settlement) {
     private void reserve(Conversion conversion, Lease lease) {
         grid.changed(conversion).dueByS = 0;
         if (!lease.awaitsRent) {
-            new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+            grid.leaseStates.move(lease, LeaseState.RESERVED);
         }
         grid.changed(lease).awaitRent(false);
-        FirmContract contract = new ContractRules(grid).makeFirm(lease, conversion);
+        FirmContract contract = rules.makeFirm(lease, conversion);
         leases.journal.fund(
                 Purpose.BOND,
                 Held.deposit(conversion),

@@ -21,7 +21,8 @@ record ConversionSecurity(Grid grid, GridJournal journal) {
     /** Asks for the deposit, on a venue with firm leases. Returns whether it has. */
     boolean hold(Conversion conversion, Lease lease) {
         if (grid.hasFirmLeases) {
-            grid.changed(conversion).depositPercent = new Deposits(grid).percent(conversion.seller);
+            grid.changed(conversion).depositPercent =
+                    new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(conversion.seller);
             long micros = lease.valueMicros(lease.startS, lease.endS) / WHOLE_PERCENT * conversion.depositPercent;
             journal.requestHold(Escrow.Kind.CONVERSION, Purpose.BOND, Held.deposit(conversion), micros);
         }
@@ -39,7 +40,10 @@ record ConversionSecurity(Grid grid, GridJournal journal) {
                 .filter(quote -> grid.hasFirmLeases && quote.accountId == accountId && quote.side == OrderSide.SELL)
                 .mapToLong(this::rentMicros)
                 .sum();
-        return rentMicros + rentMicros / WHOLE_PERCENT * new Deposits(grid).percent(accountId);
+        return rentMicros
+                + rentMicros
+                        / WHOLE_PERCENT
+                        * new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(accountId);
     }
 
     private long rentMicros(BasisQuote quote) {

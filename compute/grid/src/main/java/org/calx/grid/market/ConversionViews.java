@@ -2,6 +2,7 @@ package org.calx.grid.market;
 
 import java.math.BigDecimal;
 import java.util.Optional;
+import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Hedging.ConversionSum;
 import org.calx.grid.api.Hedging.ConversionView;
 import org.calx.grid.api.Trading.OrderSide;
@@ -9,6 +10,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Conversion;
 import org.calx.grid.state.Grid;
+import org.calx.view.InstrumentView;
 
 /** The sums that the sides of a conversion see. */
 public record ConversionViews(Grid grid) {
@@ -65,5 +67,15 @@ public record ConversionViews(Grid grid) {
         return conversion.indexMicros
                 + conversion.basisMicros
                 + (hedgeMicros - conversion.indexMicros) * lotHours / hours;
+    }
+
+    /** The last fixing of a future's product, rounded to its tick. */
+    static long indexMicros(InstrumentView future) {
+        long tickMicros = future.product.spec.tickMicros();
+        return future.product
+                .fixings
+                .last()
+                .map(published -> (published.fixing().priceMicros() + tickMicros / 2) / tickMicros * tickMicros)
+                .orElseThrow(() -> GridErrors.WRONG_STATE.because(future.product.spec.code() + " has no fixing yet"));
     }
 }

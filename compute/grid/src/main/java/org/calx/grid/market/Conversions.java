@@ -42,6 +42,10 @@ public final class Conversions {
     private final Leases leases;
     private final GridJournal journal;
     private final ConversionRent rent;
+    private final ConversionSecurity conversionSecurity;
+    private final ConversionViews conversionViews;
+    private final ConversionNodes conversionNodes;
+    private final DeadQuotes deadQuotes;
     private boolean hasAnswers = true;
 
     private record Terms(Conversion conversion, Match match) {}
@@ -52,9 +56,14 @@ public final class Conversions {
         this.matcher = matcher;
         this.leases = leases;
         journal = escrow.journal();
-        rent = new ConversionRent(grid, leases, leases.settlement);
+        conversionSecurity = new ConversionSecurity(grid, journal);
+        rent = new ConversionRent(grid, leases, leases.settlement, conversionSecurity, new ContractRules(grid));
         escrow.onAnswer(Escrow.Kind.CONVERSION, this::onHold);
         grid.onLoad(() -> hasAnswers = true);
+        conversionViews = new ConversionViews(grid);
+        conversionNodes = new ConversionNodes(grid, matcher);
+        deadQuotes = new DeadQuotes(
+                grid, grid.clock, grid.runtime, grid.settings, grid.customers, grid.clusters, grid.quotes);
     }
 
     /** Posts a basis. Nothing is held or set aside until it is taken. */
@@ -115,7 +124,7 @@ public final class Conversions {
 
     /** What an account should let the service hold for its quotes to sell. */
     public long allowanceMicros(int accountId) {
-        return new ConversionSecurity(grid, journal).allowanceMicros(accountId);
+        return conversionSecurity.allowanceMicros(accountId);
     }
 
     /** The futures in which an account has a position, and whose month is still to come. */
@@ -152,7 +161,7 @@ public final class Conversions {
                 if (quote.side == OrderSide.BUY) {
                     checkLimits(terms, quote);
                 }
-                return new ConversionViews(grid).sum(terms.conversion, accountId);
+                return conversionViews.sum(terms.conversion, accountId);
             } catch (ApiException e) {
                 first = first == null ? e : first;
             }
@@ -202,7 +211,7 @@ public final class Conversions {
         conversion.symbol = quote.symbol;
         conversion.lots = lots;
         conversion.basisMicros = quote.basisMicros;
-        conversion.indexMicros = indexMicros(future);
+        conversion.indexMicros = ConversionViews.indexMicros(future);
         conversion.buyerHedgeMicros = hedgeMicros(conversion, conversion.buyer, future);
         conversion.sellerHedgeMicros = hedgeMicros(conversion, conversion.seller, future);
         if ((taker == conversion.buyer ? conversion.buyerHedgeMicros : conversion.sellerHedgeMicros) == null) {
@@ -212,7 +221,7 @@ public final class Conversions {
         if (conversion.indexMicros + conversion.basisMicros <= 0) {
             throw GridErrors.WRONG_STATE.because("the index plus the basis is not above 0");
         }
-        Match match = new ConversionNodes(grid, matcher).find(conversion, quote, future);
+        Match match = conversionNodes.find(conversion, quote, future);
         conversion.startS = match.want().fromS();
         conversion.endS = match.want().toS();
         long lotHours = future.spec.unitsPerLot();
@@ -220,15 +229,6 @@ public final class Conversions {
         conversion.clusterId = match.cluster().id;
         conversion.grade = match.grade();
         return new Terms(conversion, match);
-    }
-
-    private static long indexMicros(InstrumentView future) {
-        long tickMicros = future.product.spec.tickMicros();
-        return future.product
-                .fixings
-                .last()
-                .map(published -> (published.fixing().priceMicros() + tickMicros / 2) / tickMicros * tickMicros)
-                .orElseThrow(() -> GridErrors.WRONG_STATE.because(future.product.spec.code() + " has no fixing yet"));
     }
 
     /** Books the nodes and asks the exchange to hold the rent. A repeated request returns the first conversion. */
@@ -303,7 +303,7 @@ public final class Conversions {
             reject(conversion, "the position has changed, or the month has begun");
             return;
         }
-        if (isOfBuyer && new ConversionSecurity(grid, journal).hold(conversion, lease)) {
+        if (isOfBuyer && conversionSecurity.hold(conversion, lease)) {
             return;
         }
         int instrumentId = future.get().spec.instrumentId();
@@ -351,7 +351,7 @@ public final class Conversions {
 
     private void finish(Conversion conversion, RejectReason reason) {
         if (reason != RejectReason.NONE) {
-            new DeadQuotes(grid).onRejected(conversion, reason);
+            deadQuotes.onRejected(conversion, reason);
             reject(conversion, "the exchange rejects the futures trade: " + reason.text());
             return;
         }
@@ -378,7 +378,7 @@ public final class Conversions {
     /** Withdraws the quotes that can no longer trade, and collects rent that is due. */
     public void expire() {
         List<BasisQuote> due =
-                grid.quotes.open().stream().filter(new DeadQuotes(grid)::isDead).toList();
+                grid.quotes.open().stream().filter(deadQuotes::isDead).toList();
         List<Conversion> unpaid =
                 grid.conversions.open().stream().filter(rent::isDue).toList();
         if (!due.isEmpty() || !unpaid.isEmpty()) {

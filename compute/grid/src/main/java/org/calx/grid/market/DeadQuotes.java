@@ -2,14 +2,27 @@ package org.calx.grid.market;
 
 import java.util.Set;
 import org.calx.grid.api.Trading.OrderSide;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.BasisQuote;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Conversion;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.model.RejectReason;
+import org.calx.service.ServiceRuntime;
 import org.calx.view.AccountView;
 
 /** Keeps basis quotes that cannot trade from hiding those that can. */
-record DeadQuotes(Grid grid) {
+record DeadQuotes(
+        Transactions transactions,
+        GridClock clock,
+        ServiceRuntime runtime,
+        Settings settings,
+        Customers customers,
+        Table<Cluster> clusters,
+        Table<BasisQuote> quotes) {
     /** Rejections that concern one of the accounts, and not the market. */
     private static final Set<RejectReason> OF_ACCOUNT = Set.of(
             RejectReason.INSUFFICIENT_MARGIN,
@@ -21,16 +34,11 @@ record DeadQuotes(Grid grid) {
 
     /** Whether its month has begun, its account is stopped or has its kill switch on, or it sells without a cluster. */
     boolean isDead(BasisQuote quote) {
-        return quote.expiresS <= grid.nowS()
-                || !grid.mayTrade(quote.accountId)
-                || grid.runtime
-                        .venue()
-                        .accounts()
-                        .get(quote.accountId)
-                        .killSwitch()
-                        .isPulled()
+        return quote.expiresS <= clock.nowS()
+                || !customers.mayTrade(quote.accountId)
+                || runtime.venue().accounts().get(quote.accountId).killSwitch().isPulled()
                 || quote.side == OrderSide.SELL
-                        && grid.clusters.open().stream()
+                        && clusters.open().stream()
                                 .noneMatch(cluster -> cluster.accountId == quote.accountId && !cluster.left);
     }
 
@@ -42,7 +50,7 @@ record DeadQuotes(Grid grid) {
         if (!OF_ACCOUNT.contains(reason)) {
             return;
         }
-        BasisQuote quote = grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow());
+        BasisQuote quote = transactions.changed(quotes.find(conversion.quoteId).orElseThrow());
         if (onlyReducesRisk(conversion)) {
             quote.isWithdrawn = true;
         } else {
@@ -51,9 +59,9 @@ record DeadQuotes(Grid grid) {
     }
 
     private boolean onlyReducesRisk(Conversion conversion) {
-        AccountView taker = grid.runtime.venue().accounts().get(conversion.accountId);
+        AccountView taker = runtime.venue().accounts().get(conversion.accountId);
         long sign = conversion.accountId == conversion.buyer ? 1 : -1;
-        return taker.coverMicros(grid.settings.currency()) >= taker.requirementMicros(grid.settings.currency())
+        return taker.coverMicros(settings.currency()) >= taker.requirementMicros(settings.currency())
                 && taker.openOrders().isEmpty()
                 && taker.positions().stream()
                         .allMatch(position -> position.lots() * sign >= 0 && position.optionValueMicros() == 0)

@@ -129,7 +129,7 @@ record DeadlineFallbacks(JobMatcher machines, Job job, Wish wish) {
         Grid grid = machines.grid();
         JobDeadline deadline = job.deadline;
         return new JobChoices(machines, job.accountId, job.needs, job.nodes, among.and(cluster -> wish.providers()
-                        .allows(grid, cluster)))
+                        .allows(grid.clusters, cluster)))
                 .pick(wish.during(startS, deadline.fallbackS()));
     }
 }

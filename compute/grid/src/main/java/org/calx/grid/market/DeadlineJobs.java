@@ -21,7 +21,6 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /** Decides for each job with a {@link JobDeadline} whether it waits, runs on spot hours or runs on standard hours. */
@@ -160,7 +159,7 @@ final class DeadlineJobs {
                     fallback.minShare.times(fallback.units),
                     job.needs,
                     job.nodes,
-                    cluster -> cluster.simulated == isSimulated && job.allows(grid, cluster)));
+                    cluster -> cluster.simulated == isSimulated && job.providers.allows(grid.clusters, cluster)));
         } catch (ApiException none) {
             return Optional.empty();
         }
@@ -217,7 +216,7 @@ final class DeadlineJobs {
         if (!deadline.isAtRisk && Math.max(grid.nowS(), fromS + deadline.leftS()) > deadline.dueS) {
             grid.changed(job).deadline.isAtRisk = true;
             Notice notice = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState("deadline_at_risk");
-            Notices.add(grid.runtime, grid.sql(), job.accountId, "job " + job.id + " deadline", notice);
+            grid.notifier.add(job.accountId, "job " + job.id + " deadline", notice);
         }
     }
 }

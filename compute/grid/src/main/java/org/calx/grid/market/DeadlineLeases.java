@@ -150,7 +150,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     /** Returns false while the job's checkpoint is awaited. */
     private boolean leave(Lease lease) {
         JobDeadline deadline = job.deadline;
-        WorkloadStates states = new WorkloadStates(grid);
+        WorkloadStates states = grid.workloads;
         boolean hasBegun = lease.state == LeaseState.RUNNING;
         long endS = !hasBegun ? lease.startS : lease.preemptedS > 0 ? lease.preemptedS : lease.endS;
         long costMicros = maxCostMicros(lease, endS);

@@ -19,7 +19,8 @@ import org.calx.grid.state.Placement;
  * Lets each running workload draw on its account's idle hours on its nodes. Its own lease stays its place throughout, so neither
  * processes nor files notice who pays. Only this class changes the draws of a stored lease.
  */
-record Draws(Grid grid, Leases leases) {
+record Draws(
+        Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, LostLeases lostLeases, UserBudgets budgets) {
     /** How often the hours of colleagues are counted against a user's budget. */
     private static final long COUNT_EVERY_S = 600;
 
@@ -61,7 +62,7 @@ record Draws(Grid grid, Leases leases) {
         }
         if (lease.hasDrawsAfter(nowS)) {
             // Its hours may have left a failed node, and it follows them before it buys others.
-            new Repairs(grid, leases.matcher).repair(lease);
+            repairs.repair(lease);
         }
         long lostS = lease.use.unpaidS == 0 ? Long.MAX_VALUE : Math.max(nowS, lease.use.unpaidS);
         List<Placement> current = lease.current(nowS);
@@ -76,7 +77,7 @@ record Draws(Grid grid, Leases leases) {
             }
         }
         if (lostS < lease.endS) {
-            new Fallbacks(grid, leases).buy(lease, lease.drawnUntilS(lostS));
+            fallbacks.buy(lease, lease.drawnUntilS(lostS));
         }
         if (lease.pendingMicros == 0) {
             extend(lease);
@@ -111,7 +112,7 @@ record Draws(Grid grid, Leases leases) {
                 .filter(draw -> old.draws.stream().noneMatch(known -> known.leaseId() == draw.leaseId()))
                 .forEach(draw -> {
                     grid.note(lease, draw.describe(lease.model));
-                    new LostLeases(grid).noteDraw(lease, draw.fromS());
+                    lostLeases.noteDraw(lease, draw.fromS());
                 });
         leases.settlement.releaseSurplus(lease);
         long atS = fromS;
@@ -137,7 +138,7 @@ record Draws(Grid grid, Leases leases) {
                         && (placement.lease.renewal == null
                                 ? hasRoomToItsEnd(placement, source, atS)
                                 : placement.lease.budgetLeftS() > 0)
-                        && new Fallbacks(grid, leases).obstacle(placement.lease).isEmpty();
+                        && fallbacks.obstacle(placement.lease).isEmpty();
     }
 
     /** A job with stated hours would lose for good those that it cannot buy at once. */
@@ -199,7 +200,7 @@ record Draws(Grid grid, Leases leases) {
                 }
             }
             if (priceSeconds > 0) {
-                new UserBudgets(grid).charge(lease, Math.ceilDiv(priceSeconds, Amounts.HOUR_S));
+                budgets.charge(lease, Math.ceilDiv(priceSeconds, Amounts.HOUR_S));
             }
             grid.changed(lease).use.countedS = toS;
         }

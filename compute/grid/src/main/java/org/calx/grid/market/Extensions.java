@@ -20,18 +20,26 @@ import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiException;
 
 /** Adds time to leases on their own nodes. */
-record Extensions(Grid grid, Matcher matcher, RenewalRules renewals, LeavingFees fees, Bills bills, LeaseMoney money) {
+record Extensions(
+        Grid grid,
+        Matcher matcher,
+        RenewalRules renewals,
+        LeavingFees fees,
+        Bills bills,
+        LeaseMoney money,
+        UserBudgets budgets,
+        ContractRules rules) {
     /** @param isRenewal whether it is a workload's next hour, which keeps its price and commits to nothing */
     void add(Lease lease, Extend request, boolean isRenewal) {
         if (request.endS() == lease.endS || request.endS() == lease.pendingEndS && lease.pendingEndS > 0) {
             return;
         }
         Match added = match(lease, request, isRenewal);
-        new UserBudgets(grid).requireOwn(lease);
+        budgets.requireOwn(lease);
         bills.checkBudget(lease.accountId, added.heldMicros());
         hold(lease, added.heldMicros());
         if (lease.origin != Lease.Origin.JOB) {
-            new ContractRules(grid).noteCurve(lease, lease.endS, request.endS());
+            rules.noteCurve(lease, lease.endS, request.endS());
         } else if (!isRenewal) {
             fees.commit(lease, lease.endS, request.endS());
         }
@@ -77,8 +85,8 @@ record Extensions(Grid grid, Matcher matcher, RenewalRules renewals, LeavingFees
                     + ", or announced maintenance, for that time");
         }
         boolean free = placements.stream()
-                .allMatch(placement ->
-                        placement.node.isSellable(lease.grade, grid) && isFree(placement, request.endS(), isRenewal));
+                .allMatch(placement -> placement.node.isSellable(lease.grade, grid.clock)
+                        && isFree(placement, request.endS(), isRenewal));
         if (!free) {
             throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
         }
@@ -112,7 +120,7 @@ record Extensions(Grid grid, Matcher matcher, RenewalRules renewals, LeavingFees
         Lease lease = placement.lease;
         return isRenewal || lease.tier == Tier.SPOT
                 ? placement.fitsUntilS(lease.endS, endS, lease.tier != Tier.SPOT) == endS
-                : new Tenancy(grid, placement.node, grid.nowS()).canExtend(placement, endS);
+                : new Tenancy(grid.contracts, placement.node, grid.nowS()).canExtend(placement, endS);
     }
 
     /**
@@ -135,7 +143,7 @@ record Extensions(Grid grid, Matcher matcher, RenewalRules renewals, LeavingFees
                 .forEach((atS, micros) -> lease.pricesMicros.put(Math.max(atS, fromS), micros));
         use.lostPricesMicros.clear();
         if (lease.origin != Lease.Origin.JOB) {
-            new ContractRules(grid).noteCurve(lease, fromS, use.lostEndS);
+            rules.noteCurve(lease, fromS, use.lostEndS);
         }
         grid.changed(lease).requestExtension(lease.current(fromS), use.lostEndS);
         grid.actor.set(lease.accountId, lease.userId);

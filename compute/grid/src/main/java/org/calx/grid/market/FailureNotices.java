@@ -1,26 +1,27 @@
 package org.calx.grid.market;
 
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Notifier;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 
 /** Notifies the holder of paid hours as soon as their machines fail without a spare, whether or not anything runs on them. */
-record FailureNotices(Grid grid) {
+record FailureNotices(Transactions transactions, GridClock clock, Notifier notifier) {
     /** A shorter fault is usually a previous tenant that is still being stopped. */
     private static final long MIN_FAULT_S = 120;
 
     /** Call it after each attempt to repair a lease. */
     void review(Lease lease) {
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         boolean hasFailed = lease.fault != null && nowS - lease.faultS >= MIN_FAULT_S
                 || lease.current(nowS).stream().anyMatch(placement -> placement.node.isDown());
         if (lease.origin != Lease.Origin.JOB && hasFailed != lease.isFailureNotified) {
-            grid.changed(lease).markFailureNotified(hasFailed);
+            transactions.changed(lease).markFailureNotified(hasFailed);
             if (hasFailed) {
                 Notice notice =
                         Notice.of(Notice.Topic.RENTAL_ENDING).about(lease.id).inState("machines_failed");
-                Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " failed " + nowS, notice);
+                notifier.add(lease.holder(), "lease " + lease.id + " failed " + nowS, notice);
             }
         }
     }

@@ -3,16 +3,28 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.state.Actor;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.CountryBars;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import org.calx.grid.state.Renewal;
+import org.calx.grid.state.Table;
 import org.calx.service.method.ApiException;
 
 /** Buys on-demand hours at once for a workload that has none: its own were sold or given up, or the venue was not there to renew. */
-record Fallbacks(Grid grid, Leases leases) {
+record Fallbacks(
+        Transactions transactions,
+        GridClock clock,
+        CountryBars bars,
+        LeaseStates leaseStates,
+        Actor actor,
+        Table<Cluster> clusters,
+        Leases leases) {
     /** With this much time left, an ordinary renewal does it. */
     private static final long RENEWAL_S = 300;
 
@@ -21,18 +33,18 @@ record Fallbacks(Grid grid, Leases leases) {
 
     /** Why a workload cannot buy hours on its nodes, even if they are free. */
     Optional<String> obstacle(Lease lease) {
-        return grid.nowS() - lease.use.failedPurchaseS < RETRY_S
+        return clock.nowS() - lease.use.failedPurchaseS < RETRY_S
                 ? Optional.of("its rent cannot be held")
                 : saleObstacle(lease);
     }
 
     private Optional<String> saleObstacle(Lease lease) {
-        Cluster cluster = grid.cluster(lease.clusterId);
-        if (!leases.matcher.sells(cluster, lease.model) || !grid.bars.admits(cluster, lease.accountId)) {
+        Cluster cluster = clusters.require(lease.clusterId);
+        if (!leases.matcher.sells(cluster, lease.model) || !bars.admits(cluster, lease.accountId)) {
             return Optional.of("its provider cannot sell at present");
         }
         if (lease.current(lease.endS).stream()
-                .anyMatch(placement -> !placement.node.isListed(grid.nowS() + Tenancy.STEP_S))) {
+                .anyMatch(placement -> !placement.node.isListed(clock.nowS() + Tenancy.STEP_S))) {
             return Optional.of("its provider has unlisted its nodes");
         }
         return leases.renewals.refusal(lease);
@@ -40,7 +52,7 @@ record Fallbacks(Grid grid, Leases leases) {
 
     /** Pays for a lease's time from a moment on, or else ends it then. */
     void buy(Lease lease, long fromS) {
-        grid.changed(lease).use.unpaidS = 0;
+        transactions.changed(lease).use.unpaidS = 0;
         if (fromS >= lease.endS) {
             return;
         }
@@ -53,7 +65,7 @@ record Fallbacks(Grid grid, Leases leases) {
         Optional<String> obstacle = isHeld ? saleObstacle(lease) : obstacle(lease);
         long committedToS = lease.committedToS;
         leases.cut(lease, fromS);
-        if (lease.renewal == null || fromS - grid.nowS() < RENEWAL_S) {
+        if (lease.renewal == null || fromS - clock.nowS() < RENEWAL_S) {
             long endS = toS;
             obstacle.or(() -> hold(lease, endS)).ifPresent(reason -> leases.renewals.warn(lease, reason));
         }
@@ -83,27 +95,27 @@ record Fallbacks(Grid grid, Leases leases) {
         }
         long micros = lease.valueMicros(lease.settledS, toS) - lease.heldMicros;
         if (micros > 0) {
-            grid.actor.set(lease.accountId, lease.userId);
+            actor.set(lease.accountId, lease.userId);
             try {
                 leases.checkBudget(lease.accountId, micros);
             } catch (ApiException e) {
                 // The next review gives it back any hours that it has left to others, or ends it.
-                grid.note(lease, "not extended: " + e.reason());
-                lease.use.failedPurchaseS = grid.nowS();
+                leaseStates.note(lease, "not extended: " + e.reason());
+                lease.use.failedPurchaseS = clock.nowS();
                 lease.use.unpaidS = fromS;
                 return Optional.empty();
             }
             leases.hold(lease, micros);
             lease.use.unpaidS = fromS;
         }
-        grid.note(lease, "goes on with on-demand hours from " + Instant.ofEpochSecond(fromS));
+        leaseStates.note(lease, "goes on with on-demand hours from " + Instant.ofEpochSecond(fromS));
         return Optional.empty();
     }
 
     /** Continues a resumable lease from now, after which it needs a review of its draws. The time between is free. */
     void resume(Lease lease) {
-        long nowS = grid.nowS();
-        grid.note(
+        long nowS = clock.nowS();
+        leaseStates.note(
                 lease,
                 "it could not renew at " + Instant.ofEpochSecond(lease.endS) + "; the time since then is not billed");
         lease.pricesMicros.put(lease.endS, 0L);

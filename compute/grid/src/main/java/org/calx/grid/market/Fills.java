@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderSide;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause;
 import org.calx.grid.market.internal.OrderBook;
@@ -218,7 +217,8 @@ final class Fills implements OrderBook.Machines {
     }
 
     private boolean suits(Placement placement, GradeClass grade) {
-        return placement.node.isSellable(grade, grid) && !placement.node.hasMaintenance(window.startS(), window.endS());
+        return placement.node.isSellable(grade, grid.clock)
+                && !placement.node.hasMaintenance(window.startS(), window.endS());
     }
 
     /** The offer's nodes, those that the buyer can have first, and of these the ones without workloads. */
@@ -243,7 +243,7 @@ final class Fills implements OrderBook.Machines {
         for (List<Placement> group : groups) {
             Match match = Slices.match(window.model(), group, priceMicros);
             Lease lease = match.lease(bid.accountId, Lease.Origin.RENT, null);
-            new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+            grid.leaseStates.move(lease, LeaseState.RESERVED);
             lease.fill(bid);
             leases.journal.fund(PaymentCause.Purpose.RENT, Held.order(bid), Held.rent(lease), match.totalMicros());
             if (offer.isResale) {
@@ -267,7 +267,7 @@ final class Fills implements OrderBook.Machines {
         int nodes = lease.units / window.nodeGpus();
         grid.changed(offer).filledNodes += nodes;
         Slices slices = cut(offer, lease.grade, nodes);
-        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+        grid.leaseStates.move(lease, LeaseState.RESERVED);
         lease.placements.addAll(slices.taken());
         if (offer.isResale) {
             resell(offer, lease);
@@ -292,7 +292,7 @@ final class Fills implements OrderBook.Machines {
         } else if (offer.leaseId != 0) {
             List<Placement> rest = Slices.of(placements, offer.window, nodes).rest();
             if (!rest.isEmpty()) {
-                Slices.replace(grid, grid.leases.get(offer.leaseId), rest);
+                grid.bookings.replace(grid.leases.get(offer.leaseId), rest);
             }
             offerParts.ofProvider(offer, window, slices.taken());
         }

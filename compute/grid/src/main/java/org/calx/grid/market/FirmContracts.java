@@ -36,22 +36,39 @@ public final class FirmContracts {
     private final ContractNotices notices;
     private final ContractDeadlines deadlines;
     private final ContractHedges hedges;
+    private final ContractCloseOuts contractCloseOuts;
 
     /** Runs the contracts of this grid. */
     public FirmContracts(Grid grid, Leases leases, Escrow escrow, Bills bills) {
         this.grid = grid;
         this.leases = leases;
-        securities = new ContractSecurities(grid, escrow.journal());
+        securities = new ContractSecurities(
+                grid,
+                grid.clock,
+                grid.customers,
+                grid.contractValues,
+                grid.contracts,
+                new ContractNotices(grid.settings, grid.notifier),
+                escrow.journal());
         damages = new ContractDamages(grid, escrow, bills);
-        notices = new ContractNotices(grid);
-        deadlines = new ContractDeadlines(grid);
-        hedges = new ContractHedges(grid);
+        notices = new ContractNotices(grid.settings, grid.notifier);
+        deadlines = new ContractDeadlines(grid, grid.clock, grid.runtime, grid.customers);
+        hedges = new ContractHedges(grid.runtime, grid.settings, grid.contractValues, grid.contracts);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
+        contractCloseOuts = new ContractCloseOuts(
+                grid,
+                grid.contractValues,
+                grid.leases,
+                grid.contracts,
+                new ContractNotices(grid.settings, grid.notifier),
+                this,
+                securities,
+                damages);
     }
 
     /** Sets the nodes aside for the whole term, and asks for the buyer's cash. The provider's is asked for once that is held. */
     FirmContract sign(FirmContract draft, Match match) {
-        ContractValue value = new ContractValue(grid, draft);
+        ContractValue value = grid.contractValues.of(draft);
         long rentMicros = value.rentMicros(draft.months.getFirst());
         long depositMicros = buyerDepositMicros(draft, value);
         leases.checkLimits(draft.accountId, rentMicros + depositMicros);
@@ -101,7 +118,7 @@ public final class FirmContracts {
         if (reason != RejectReason.NONE) {
             reject(contract, side, micros, reason);
         } else if (side == ContractSide.BUYER) {
-            long depositMicros = new ContractValue(grid, contract).depositMicros(ContractSide.PROVIDER);
+            long depositMicros = grid.contractValues.of(contract).depositMicros(ContractSide.PROVIDER);
             securities.hold(contract, contract.provider, 0, depositMicros + contract.provider.upfrontMicros);
         } else {
             contract.sign();
@@ -156,7 +173,7 @@ public final class FirmContracts {
         if (contract.isClosed || contract.state == FirmContractState.PENDING) {
             return;
         }
-        ContractValue value = new ContractValue(grid, contract);
+        ContractValue value = grid.contractValues.of(contract);
         if (contract.basisMicros == null && value.hasCurve()) {
             grid.changed(contract).basisMicros = value.basisMicros().orElseThrow();
         }
@@ -214,7 +231,7 @@ public final class FirmContracts {
     }
 
     private Stream<Lease> parts(FirmContract contract) {
-        return new ContractParts(grid, contract).open();
+        return new ContractParts(grid, grid.leases, contract).open();
     }
 
     private void close(FirmContract contract) {
@@ -235,7 +252,7 @@ public final class FirmContracts {
 
     /** Cancels the unpaid months, frees their nodes, and makes the defaulter pay the other party's loss. */
     void terminate(FirmContract contract, ContractSide defaulter, String reason) {
-        ContractValue value = new ContractValue(grid, grid.changed(contract));
+        ContractValue value = grid.contractValues.of(grid.changed(contract));
         boolean isBuyer = defaulter == ContractSide.BUYER;
         long beforeMicros = contract.damagesMicros;
         long riseMicros = value.riseMicros(Month::isUnpaid);
@@ -312,7 +329,7 @@ public final class FirmContracts {
 
     /** Settles the contracts of a declared defaulter. Returns false if that must be tried again. */
     public boolean closeOut(int accountId) {
-        return new ContractCloseOuts(grid, this, securities, damages).closeOut(accountId);
+        return contractCloseOuts.closeOut(accountId);
     }
 
     /** Tries a party's missed instalment and call now, instead of within the hour. */

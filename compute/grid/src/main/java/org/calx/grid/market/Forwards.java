@@ -12,7 +12,6 @@ import org.calx.api.client.CommandOutcome;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.market.Reservations.Sale;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
@@ -211,7 +210,7 @@ public final class Forwards {
             Lease lease = match.lease(delivery.buyerAccountId(), Lease.Origin.DELIVERY, key(delivery));
             lease.begin(lease.startS, 0);
             lease.comeFrom(delivery.deliveryId());
-            new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+            grid.leaseStates.move(lease, LeaseState.RESERVED);
             leases.open(lease);
             grid.note(
                     lease,

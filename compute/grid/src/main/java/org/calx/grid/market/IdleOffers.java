@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Trading.OrderState;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IdleFloor;
 import org.calx.grid.money.UserBudgets;
@@ -25,16 +24,21 @@ import org.calx.grid.state.Placement;
  * Offers the hours that an account's workloads leave idle, at its floor price. A workload that starts takes whatever is not sold yet, and
  * each sale checks again that its hours are idle.
  */
-record IdleOffers(Grid grid, Leases leases, LeaseBook book) {
+record IdleOffers(
+        Grid grid,
+        Leases leases,
+        LeaseBook book,
+        UserBudgets budgets,
+        ContractOffers contractOffers,
+        LeaseParts leaseParts) {
     /** Sets, changes or ends a floor. */
     IdleFloor set(int accountId, IdleFloor request) {
         request.price().ifPresent(price -> Amounts.micros("price", price));
         long id = origin(accountId, request.leaseId());
         Account account = grid.account(accountId);
         List<Lease> parts = parts(account, id).toList();
-        parts.forEach(lease -> new UserBudgets(grid).requireOwn(grid.ownership.requireControl(lease)));
-        boolean hasUnpaid =
-                new ContractOffers(grid, leases, book).owned(accountId, id).isPresent();
+        parts.forEach(lease -> budgets.requireOwn(grid.ownership.requireControl(lease)));
+        boolean hasUnpaid = contractOffers.owned(accountId, id).isPresent();
         IdleFloor floor = new IdleFloor(id, request.price(), request.hoursAhead());
         if (request.price().isEmpty()) {
             clear(account, id);
@@ -174,7 +178,7 @@ record IdleOffers(Grid grid, Leases leases, LeaseBook book) {
         }
         Cluster cluster = grid.cluster(offer.clusterId);
         List<Packing.Room> rooms = idle(grid, source, want.fromS(), want.toS()).stream()
-                .filter(each -> each.node.isSellable(want.grade(), grid)
+                .filter(each -> each.node.isSellable(want.grade(), grid.clock)
                         && want.minShare().isMetBy(each.node)
                         && !each.node.hasMaintenance(want.fromS(), want.toS()))
                 .map(each -> new Packing.Room(
@@ -190,12 +194,12 @@ record IdleOffers(Grid grid, Leases leases, LeaseBook book) {
         found.ifPresent(match -> {
             Lease source = match.offer().source();
             lease.begin(match.want().fromS(), lease.priceMicros());
-            new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+            grid.leaseStates.move(lease, LeaseState.RESERVED);
             match.placements().forEach(taken -> taken.costMicros = source.placements.getFirst().costMicros);
             lease.placements.addAll(match.placements());
             grid.changed(offer).leaseIds.add(lease.id);
             book.end(offer, OrderState.CANCELLED, "a rental has taken some of its hours");
-            new LeaseParts(grid, leases, leases.settlement).sell(source, lease);
+            leaseParts.sell(source, lease);
             grid.attach(lease);
             grid.note(lease, "rented from another buyer's idle hours");
         });

@@ -137,7 +137,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         Stream<Node> offered = clusters(instance, needs, want)
                 .flatMap(cluster -> cluster.pool(want.model()).nodes.stream())
                 .filter(node -> node.spec.units() >= want.units()
-                        && node.isSellable(want.grade(), grid)
+                        && node.isSellable(want.grade(), grid.clock)
                         && node.isListed(want.toS()));
         return best(instance, offered, Optional.of(noneFree(instance)));
     }
@@ -148,7 +148,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         Optional<Integer> noticeDays =
                 Optional.of(Quoted.NOTICE_DAYS).filter(_ -> instance.tier != Tier.SPOT && !instance.isFilesOnly);
         Optional<Long> soldS = noticeDays
-                .map(_ -> new Tenancy(grid, place.node, grid.nowS()).soldS(want))
+                .map(_ -> new Tenancy(grid.contracts, place.node, grid.nowS()).soldS(want))
                 .filter(atS -> atS != Tenancy.NEVER && place.obstacle.isEmpty());
         return new Quoted.InstanceQuote(quote, grid.commission.quoted(), ownHours(instance, place), noticeDays, soldS);
     }
@@ -197,7 +197,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     private String whyNot(Instance instance, Set<String> needs) {
         List<Node> offered = clusters(instance, Set.of(Syncing.DISKS), Want.of(demand(instance), grid.nowS()))
                 .flatMap(cluster -> cluster.pool(instance.model).nodes.stream())
-                .filter(node -> node.isSellable(GradeClass.C, grid))
+                .filter(node -> node.isSellable(GradeClass.C, grid.clock))
                 .toList();
         return new InstanceFit(instance).whyNone(offered).orElseGet(() -> whyNoRoom(instance, needs));
     }

@@ -118,7 +118,7 @@ record JobChoices(JobMatcher machines, int buyer, Set<String> needs, int nodes, 
                                 .map(cluster.region::equalsIgnoreCase)
                                 .orElse(true))
                 .flatMap(cluster -> cluster.pool(model).nodes.stream())
-                .filter(node -> node.isSellable(choice.demand().grade(), grid) && Needs.areMetBy(node, needs))
+                .filter(node -> node.isSellable(choice.demand().grade(), grid.clock) && Needs.areMetBy(node, needs))
                 .toList();
     }
 

@@ -16,7 +16,7 @@ import org.calx.grid.state.Grid;
 import org.calx.service.method.ApiException;
 
 /** Finds machines that can run a job, among its account's idle hours and on the market. Changes nothing. */
-record JobMatcher(Grid grid, Matcher matcher) {
+record JobMatcher(Grid grid, Matcher matcher, FailedStarts failedStarts) {
     Match match(int buyer, Demand demand, Shape minimum, Set<String> needs, int nodes, Predicate<Cluster> among) {
         Shape shape = minimum.and(needs);
         return own(buyer)
@@ -30,7 +30,7 @@ record JobMatcher(Grid grid, Matcher matcher) {
     }
 
     private Match avoidingFailures(int buyer, Function<Predicate<Cluster>, Match> search) {
-        Predicate<Cluster> hasFailed = cluster -> new FailedStarts(grid).isAvoided(buyer, cluster);
+        Predicate<Cluster> hasFailed = cluster -> failedStarts.isAvoided(buyer, cluster);
         Match best = search.apply(_ -> true);
         try {
             return hasFailed.test(best.cluster()) ? search.apply(hasFailed.negate()) : best;

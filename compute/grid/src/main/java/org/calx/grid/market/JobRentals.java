@@ -17,7 +17,6 @@ import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.state.Wish;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -60,7 +59,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         Want want = match.want();
         Purpose purpose = new Purpose(buyer, grid.actor.userOf(buyer), true);
         Optional<String> sale = match.placements().stream()
-                .map(each -> new Tenancy(grid, each.node, grid.nowS())
+                .map(each -> new Tenancy(grid.contracts, each.node, grid.nowS())
                         .soldS(new Want(
                                         want.model(),
                                         each.units,
@@ -158,7 +157,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
 
     private Predicate<Cluster> among(Wish wish, List<Long> avoidedClusters) {
         return cluster ->
-                !avoidedClusters.contains(cluster.id) && wish.providers().allows(grid, cluster);
+                !avoidedClusters.contains(cluster.id) && wish.providers().allows(grid.clusters, cluster);
     }
 
     private static Picked picked(JobChoices.Picked picked) {
@@ -237,7 +236,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
         long nowS = grid.nowS();
         Job job = lease.jobs.getFirst();
         Cluster old = grid.cluster(lease.clusterId);
-        if (job.isDelivering() && !new Reconnects(grid).isGone(old)
+        if (job.isDelivering() && !new Reconnects(grid.clock, grid.runtime).isGone(old)
                 || !grid.isActive(lease.accountId)
                 || lease.placements.size() >= Lease.MAX_PLACEMENTS + lease.units) {
             return;
@@ -257,7 +256,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                         Matcher.Sources.FREE_NODES,
                         cluster -> cluster.simulated == old.simulated
                                 && leases.jobMatcher.suits(cluster, lease.accountId, job.needs)
-                                && job.allows(grid, cluster)
+                                && job.providers.allows(grid.clusters, cluster)
                                 && leases.jobMatcher.hasNodes(cluster, lease.model, lease.units, job.nodes))
                 .filter(match -> JobMatcher.hasLayout(match, job.nodes))
                 .ifPresent(match -> {
@@ -267,7 +266,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                         placement.costMicros = match.priceMicros();
                         grid.book(lease, placement);
                     }
-                    new WorkloadStates(grid).restart(job, "starts again after a preemption");
+                    grid.workloads.restart(job, "starts again after a preemption");
                 });
     }
 }

@@ -2,23 +2,25 @@ package org.calx.grid.market;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /**
  * Keeps a buyer's place in a contract month for whose instalment the venue has not asked in time, because it was away or its clock has skipped.
  * The nodes are set aside for that buyer anyway. A buyer who has missed the instalment keeps nothing.
  */
-record LateMonths(Grid grid) {
+record LateMonths(GridClock clock, Customers customers, Table<Lease> leases, Table<FirmContract> contracts) {
     /** Until when the agent keeps a place that ends with this lease: at most to the end of the next month, or of the present one. */
     long keptUntilS(Lease lease) {
         return contract(lease)
                 .filter(contract -> contract.paymentDueS == 0)
                 .flatMap(contract -> contract.months.stream()
-                        .filter(month -> month.endS > Math.max(lease.endS, grid.nowS()))
+                        .filter(month -> month.endS > Math.max(lease.endS, clock.nowS()))
                         .findFirst())
                 .map(month -> setAsideUntilS(lease, month.endS))
                 .orElse(lease.endS);
@@ -27,16 +29,16 @@ record LateMonths(Grid grid) {
     /** Whether a lease whose time is over must wait for the instalment that continues its place. */
     boolean isWaiting(Lease lease) {
         return contract(lease).isPresent()
-                && grid.account(lease.accountId).leases.stream()
+                && customers.account(lease.accountId).leases.stream()
                         .anyMatch(last -> last.place() == lease.place()
-                                && last.endS <= grid.nowS()
-                                && keptUntilS(last) > grid.nowS());
+                                && last.endS <= clock.nowS()
+                                && keptUntilS(last) > clock.nowS());
     }
 
     /** The leases whose places have been kept in a month. Call it before the month takes its nodes. */
     List<Lease> keptIn(FirmContract contract, Month month) {
-        long untilS = Math.min(grid.nowS() + 1, month.endS);
-        return grid.account(contract.accountId).leases.stream()
+        long untilS = Math.min(clock.nowS() + 1, month.endS);
+        return customers.account(contract.accountId).leases.stream()
                 .filter(lease -> lease.contract() == contract.id
                         && lease.endS == month.startS
                         && contract(lease).isPresent()
@@ -45,7 +47,7 @@ record LateMonths(Grid grid) {
     }
 
     private Optional<FirmContract> contract(Lease lease) {
-        return Optional.ofNullable(grid.contracts.get(lease.contract()))
+        return Optional.ofNullable(contracts.get(lease.contract()))
                 .filter(contract -> contract.hasUnpaidMonths()
                         && lease.isLive()
                         && lease.isCommitted()
@@ -55,7 +57,7 @@ record LateMonths(Grid grid) {
 
     /** Until when, up to a limit, the unpaid months have all of a lease's GPUs without a break. */
     private long setAsideUntilS(Lease lease, long limitS) {
-        Lease lot = grid.leases.get(lease.contract());
+        Lease lot = leases.get(lease.contract());
         List<Placement> nodes = lease.current(lease.endS);
         long atS = lease.endS;
         while (lot != null && atS < limitS) {

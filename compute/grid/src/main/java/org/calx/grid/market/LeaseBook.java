@@ -3,7 +3,6 @@ package org.calx.grid.market;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -22,6 +21,7 @@ import org.calx.grid.market.internal.OrderBook;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -65,11 +65,18 @@ public final class LeaseBook {
         this.leases = leases;
         journal = escrow.journal();
         this.trades = trades;
-        newOrders = new NewOrders(grid, matcher);
+        newOrders = new NewOrders(
+                grid.clock,
+                grid.providers,
+                grid.cardCredit,
+                grid.accounts,
+                grid.clusters,
+                new UserBudgets(grid),
+                matcher);
         parts = new LeaseParts(grid, leases, settlement);
-        idle = new IdleOffers(grid, leases, this);
         contracts = new ContractOffers(grid, leases, this);
-        matcher.include(new BookRentals(grid, this, idle));
+        idle = new IdleOffers(grid, leases, this, new UserBudgets(grid), contracts, parts);
+        matcher.include(new BookRentals(grid.clock, grid.actor, grid.clusters, grid.leases, grid.orders, this, idle));
         grid.onLoad(this::load);
         escrow.onAnswer(Escrow.Kind.ORDER, this::onHold);
     }
@@ -116,13 +123,7 @@ public final class LeaseBook {
     /** Asks the exchange to hold a bid's value at its limit. A repeated request returns the first order. */
     public Order buy(int buyer, PlaceBuy request) {
         return grid.orders.ofRequest(buyer, request.requestId()).orElseGet(() -> {
-            Order bid = newOrders.order(buyer, OrderSide.BUY, request.requestId(), request.model(), request.terms());
-            bid.grade = request.grade();
-            bid.region = request.region()
-                    .map(name -> Texts.line(name).toUpperCase(Locale.ROOT))
-                    .orElse(null);
-            bid.oneInterconnect = request.oneInterconnect();
-            bid.allOrNothing |= bid.oneInterconnect;
+            Order bid = newOrders.bid(buyer, request);
             Held.setRequested(bid, bid.window.valueMicros(bid.priceMicros, bid.nodes));
             leases.checkLimits(buyer, bid.heldMicros);
             attach(grid.orders.add(bid));
@@ -192,7 +193,7 @@ public final class LeaseBook {
     }
 
     private Order ofCluster(int seller, PlaceSell request) {
-        Cluster cluster = ownCluster(seller, request.clusterId().orElseThrow());
+        Cluster cluster = newOrders.ownCluster(seller, request.clusterId().orElseThrow());
         grid.providers.requireAdmitted(cluster);
         Order offer = newOrders.order(
                 seller, OrderSide.SELL, request.requestId(), request.model().orElseThrow(), request.terms());
@@ -211,14 +212,6 @@ public final class LeaseBook {
             offer.expiresS = offer.window.endS();
         }
         return offer;
-    }
-
-    private Cluster ownCluster(int accountId, long clusterId) {
-        Cluster cluster = grid.clusters.owned(accountId, clusterId);
-        if (cluster.left) {
-            throw GridErrors.NOT_FOUND.because("cluster " + clusterId + " has left");
-        }
-        return cluster;
     }
 
     Window window(String model, int nodeGpus, long startS, int hours) {
@@ -372,7 +365,7 @@ public final class LeaseBook {
 
     /** Sets or ends the fall of a cluster's price. */
     public void setFall(int accountId, SetFallingPrice request) {
-        Cluster cluster = ownCluster(accountId, request.clusterId());
+        Cluster cluster = newOrders.ownCluster(accountId, request.clusterId());
         String model = matcher.offeredName(request.model());
         Optional<Long> floorMicros = request.floor().map(floor -> Amounts.micros("floor", floor));
         if (!cluster.prices.containsKey(model)) {

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
@@ -113,7 +112,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
             leases.end(sold, "resold");
         } else {
             leases.cut(sold, toS);
-            Slices.replace(grid, sold, rest);
+            grid.bookings.replace(sold, rest);
         }
         if (isImmediate) {
             // In this transaction, or a plan would hold the sold GPUs for the seller's later hours.
@@ -128,7 +127,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         Lease part =
                 Slices.match(whole.model, placements, priceAt(whole, fromS)).lease(whole.accountId, whole.origin, null);
         part.pricesMicros.putAll(whole.pricesMicros.subMap(fromS, part.endS));
-        new LeaseStates(grid).move(part, LeaseState.RESERVED);
+        grid.leaseStates.move(part, LeaseState.RESERVED);
         part.splitFrom(whole);
         leases.journal.leases().fundPart(whole, part);
         if (whole.origin == Lease.Origin.RESALE) {

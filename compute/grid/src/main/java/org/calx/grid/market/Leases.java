@@ -13,13 +13,13 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.leases.Hours;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.Shape;
+import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.ContractDamages;
@@ -49,6 +49,10 @@ public final class Leases implements Hours {
     final RenewalRules renewals;
     final Extensions extensions;
     final JobMatcher jobMatcher;
+    private final ContractRules contractRules;
+    private final Rentals rentals;
+    private final LostLeases lostLeases;
+    private final UserBudgets userBudgets;
 
     /** Runs the leases of this grid. */
     public Leases(Grid grid, Matcher matcher, Pricing pricing, Escrow escrow, Settlement settlement, Bills bills) {
@@ -59,10 +63,14 @@ public final class Leases implements Hours {
         this.settlement = settlement;
         this.bills = bills;
         money = journal.leases();
-        fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills));
-        renewals = new RenewalRules(grid, pricing);
-        extensions = new Extensions(grid, matcher, renewals, fees, bills, money);
-        jobMatcher = new JobMatcher(grid, matcher);
+        contractRules = new ContractRules(grid);
+        fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills), contractRules);
+        userBudgets = new UserBudgets(grid);
+        renewals = new RenewalRules(grid, pricing, userBudgets);
+        extensions = new Extensions(grid, matcher, renewals, fees, bills, money, userBudgets, contractRules);
+        jobMatcher = new JobMatcher(grid, matcher, new FailedStarts(grid));
+        rentals = new Rentals(grid);
+        lostLeases = new LostLeases(grid);
     }
 
     /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
@@ -158,7 +166,7 @@ public final class Leases implements Hours {
     void checkLimits(int buyer, long micros) {
         bills.checkBudget(buyer, micros);
         grid.cardCredit.requireNoDebt(buyer);
-        new ContractRules(grid).requireNoClaim(buyer);
+        contractRules.requireNoClaim(buyer);
         Account account = grid.accounts.get(buyer);
         if (account != null && account.leases.size() >= MAX_OPEN_PER_ACCOUNT) {
             throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " open leases");
@@ -167,9 +175,9 @@ public final class Leases implements Hours {
 
     void open(Lease lease) {
         grid.attach(grid.leases.add(lease));
-        new ContractRules(grid).bind(lease);
+        contractRules.bind(lease);
         fees.onOpened(lease);
-        new Rentals(grid).record(lease);
+        rentals.record(lease);
         lease.placements.forEach(
                 placement -> placement.draws.forEach(draw -> grid.note(lease, draw.describe(lease.model))));
         if (lease.contractId != 0) {
@@ -192,7 +200,7 @@ public final class Leases implements Hours {
         Lease lease = grid.changed(grid.leases.find(hold.reference()).orElseThrow());
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
-            new LostLeases(grid).noteRent(lease, hold.micros());
+            lostLeases.noteRent(lease, hold.micros());
             lease.use.unpaidS = 0;
         } else {
             lease.use.failedPurchaseS = lease.use.unpaidS == 0 ? lease.use.failedPurchaseS : grid.nowS();
@@ -262,9 +270,9 @@ public final class Leases implements Hours {
         if (lease.jobs.isEmpty() && grid.jobs.get(lease.use.jobId) != null) {
             lease.requireNoDeadline();
         }
-        new ContractRules(grid).requireReleasable(lease);
+        contractRules.requireReleasable(lease);
 
-        new UserBudgets(grid).requireOwn(lease);
+        userBudgets.requireOwn(lease);
         if (lease.isTraded) {
             BookTrades.withdrawFromIndex(grid, lease);
         }
@@ -280,7 +288,7 @@ public final class Leases implements Hours {
     /** Keeps the nodes of a match off the market. */
     Lease setAside(Match match, String purpose) {
         Lease lot = match.lease(match.cluster().accountId, Lease.Origin.AUCTION, null);
-        new LeaseStates(grid).move(lot, LeaseState.RESERVED);
+        grid.leaseStates.move(lot, LeaseState.RESERVED);
         open(lot);
         grid.note(lot, "set aside for " + purpose);
         return lot;
@@ -315,7 +323,7 @@ public final class Leases implements Hours {
 
     private void stop(Lease lease, LeaseState state, String reason) {
         grid.note(lease, reason);
-        new LeaseStates(grid).move(lease, state);
+        grid.leaseStates.move(lease, state);
         if (state == LeaseState.REJECTED || lease.origin == Lease.Origin.JOB) {
             matcher.running.giveBack(lease);
         }

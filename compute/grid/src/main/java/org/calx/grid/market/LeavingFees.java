@@ -17,7 +17,7 @@ import org.calx.grid.state.Lease;
  * The one price of leaving committed hours: the venue's share of their rent, or the fall of the curve since they were agreed if that is
  * more. All standard and guaranteed hours are committed, except those that a workload rents as it goes.
  */
-record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
+record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, ContractRules rules) {
     /** A job commits to what no renewing workload gets for free: a start beyond the notice, or a price beyond the fixed time. */
     void onOpened(Lease lease) {
         if (lease.origin == Lease.Origin.JOB) {
@@ -32,7 +32,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
             if (grid.hasFirmLeases) {
                 lease.bindProvider();
             }
-            new ContractRules(grid).noteCurve(lease, fromS, toS);
+            rules.noteCurve(lease, fromS, toS);
         }
     }
 
@@ -76,7 +76,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages) {
     private boolean isOwed(Lease lease) {
         boolean isReleasable =
                 switch (lease.origin) {
-                    case RENT, BID, JOB, RESALE, HEDGE -> !new ContractRules(grid).isTakeOrPay(lease);
+                    case RENT, BID, JOB, RESALE, HEDGE -> !rules.isTakeOrPay(lease);
                     case AUCTION, DELIVERY, DISK -> false;
                 };
         return isReleasable

@@ -6,10 +6,12 @@ import java.util.Optional;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.leases.LeaseStates;
+import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.storage.DiskGrace;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -32,6 +34,16 @@ public final class Lifecycle {
     private final Resales resales;
     private final Settlement settlement;
     private final DeadlineJobs deadlines;
+    private final Requeues requeues;
+    private final Places places;
+    private final DiskGrace diskGrace;
+    private final Successions successions;
+    private final Draws draws;
+    private final JobRentals jobRentals;
+    private final FailureNotices failureNotices;
+    private final Preemptions preemptions;
+    private final Fallbacks fallbacks;
+    private final LateMonths lateMonths;
 
     /** Drives the leases of this grid. */
     public Lifecycle(Grid grid, Leases leases, Repairs repairs, Resales resales, Settlement settlement) {
@@ -41,6 +53,16 @@ public final class Lifecycle {
         this.resales = resales;
         this.settlement = settlement;
         deadlines = new DeadlineJobs(grid, leases);
+        requeues = new Requeues(grid, leases, new Reconnects(grid.clock, grid.runtime));
+        places = new Places(grid, leases.matcher);
+        diskGrace = new DiskGrace(grid);
+        successions = new Successions(grid, leases);
+        fallbacks = new Fallbacks(grid, grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
+        draws = new Draws(grid, leases, repairs, fallbacks, new LostLeases(grid), new UserBudgets(grid));
+        jobRentals = new JobRentals(grid, leases.matcher, leases);
+        failureNotices = new FailureNotices(grid, grid.clock, grid.notifier);
+        preemptions = new Preemptions(grid, leases);
+        lateMonths = new LateMonths(grid.clock, grid.customers, grid.leases, grid.contracts);
     }
 
     /** Takes the exchange's answer to the hold of a lease. A bid that is paid for waits for its auction. */
@@ -49,7 +71,7 @@ public final class Lifecycle {
             if (reason != RejectReason.NONE) {
                 String why = "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text()
                         + grid.cardCredit.whyNotPaid(lease, hold.micros());
-                new Requeues(grid, leases).onRejected(lease, why);
+                requeues.onRejected(lease, why);
                 leases.reject(lease, why);
             }
             if (lease.offerId != 0) {
@@ -60,7 +82,7 @@ public final class Lifecycle {
             } else if (lease.origin == Lease.Origin.RESALE) {
                 resales.complete(lease);
             } else if (lease.state == LeaseState.PENDING && lease.origin != Lease.Origin.BID) {
-                new LeaseStates(grid).move(lease, LeaseState.RESERVED);
+                grid.leaseStates.move(lease, LeaseState.RESERVED);
             }
             if (lease.origin == Lease.Origin.JOB && lease.isLive() && lease.jobs.isEmpty()) {
                 leases.reject(lease, "its job was cancelled");
@@ -100,15 +122,15 @@ public final class Lifecycle {
     /** @return when to look again */
     private long advance(Lease lease) {
         long nowS = grid.nowS();
-        new Places(grid, leases.matcher).review(lease);
+        places.review(lease);
         if (lease.state == LeaseState.PENDING || lease.origin == Lease.Origin.AUCTION) {
             return Long.MAX_VALUE;
         }
         if (lease.isLive() && lease.origin == Lease.Origin.DISK) {
-            new DiskGrace(grid).extend(lease);
+            diskGrace.extend(lease);
         }
-        new Successions(grid, leases).review(lease);
-        new Draws(grid, leases).review(lease);
+        successions.review(lease);
+        draws.review(lease);
         if (DeadlineLeases.holdsBack(grid, leases, lease)) {
             return nowS + 1;
         }
@@ -123,27 +145,27 @@ public final class Lifecycle {
         }
         if (lease.origin == Lease.Origin.DISK) {
             if (lease.state == LeaseState.RESERVED) {
-                new LeaseStates(grid).move(lease, LeaseState.RUNNING);
+                grid.leaseStates.move(lease, LeaseState.RUNNING);
             }
-            return Math.min(new DiskGrace(grid).wakeS(lease), settlement.advance(lease));
+            return Math.min(diskGrace.wakeS(lease), settlement.advance(lease));
         }
         if (lease.preemptedS > 0) {
-            new JobRentals(grid, leases.matcher, leases).resume(lease);
+            jobRentals.resume(lease);
             return Math.min(settlement.advance(lease), nowS + RETRY_RESUME_S);
         }
         long wakeS = repairs.repair(lease) && lease.use.unpaidS == 0
                 ? lease.endS
                 : Math.min(lease.endS, nowS + RETRY_REPAIR_S);
-        new FailureNotices(grid).review(lease);
+        failureNotices.review(lease);
         if (nowS < lease.startS) {
             return Math.min(wakeS, lease.startS);
         }
         if (lease.state == LeaseState.RESERVED) {
             grid.note(lease, "started on " + grid.clusters.get(lease.clusterId).name);
-            new LeaseStates(grid).move(lease, LeaseState.RUNNING);
+            grid.leaseStates.move(lease, LeaseState.RUNNING);
             grid.announce(lease, ActivityKind.STARTED);
         }
-        new Preemptions(grid, leases).preemptFor(lease);
+        preemptions.preemptFor(lease);
         return lease.isLive() ? Math.min(wakeS, settlement.advance(lease)) : nowS;
     }
 
@@ -160,7 +182,6 @@ public final class Lifecycle {
         if (leases.extensions.repeatLost(lease)) {
             return false;
         }
-        Draws draws = new Draws(grid, leases);
         if (lease.isResumable(grid.nowS())) {
             // A contract's month may have become due meanwhile, and be about to pay for it.
             if (lease.pendingEndS > 0
@@ -170,16 +191,16 @@ public final class Lifecycle {
                                     contract.accountId == lease.accountId && contract.buyer.pendingRentMicros > 0)) {
                 return false;
             }
-            new Fallbacks(grid, leases).resume(lease);
+            fallbacks.resume(lease);
             draws.review(lease);
             if (lease.endS > grid.nowS()) {
                 return true;
             }
         }
-        if (new LateMonths(grid).isWaiting(lease) || new Requeues(grid, leases).holdsBack(lease)) {
+        if (lateMonths.isWaiting(lease) || requeues.holdsBack(lease)) {
             return false;
         }
-        Optional<Lease> next = new Successions(grid, leases).handOver(lease);
+        Optional<Lease> next = successions.handOver(lease);
         grid.changed(lease).use.hasExpired = true;
         leases.end(lease, "ended");
         // In this transaction, so that no plan lacks its jobs.

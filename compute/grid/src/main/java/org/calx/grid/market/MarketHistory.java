@@ -143,7 +143,7 @@ public final class MarketHistory {
                 .toList();
         int capacity = clusters.stream()
                 .flatMap(cluster -> cluster.pool(model).nodes.stream())
-                .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(grid.nowS() + 1))
+                .filter(node -> node.isSellable(GradeClass.C, grid.clock) && node.isListed(grid.nowS() + 1))
                 .mapToInt(node -> node.spec.units())
                 .sum();
         List<FreeSlot> slots = new ArrayList<>();

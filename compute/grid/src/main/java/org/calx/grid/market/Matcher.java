@@ -67,7 +67,7 @@ public final class Matcher {
         this.grid = grid;
         this.pricing = pricing;
         this.carbon = carbon;
-        running = new RunningOffers(grid);
+        running = new RunningOffers(grid, grid.clock, grid.clusters);
     }
 
     /** The best match. @throws ApiException saying why there is none */
@@ -91,7 +91,8 @@ public final class Matcher {
                 match.quote(),
                 grid.commission.quoted(),
                 LeavingFees.quote(grid, match),
-                Optional.of(true).filter(_ -> Packing.effect(match, grid) == Packing.Effect.JOINS));
+                Optional.of(true)
+                        .filter(_ -> Packing.effect(match, grid.clock, grid.contracts) == Packing.Effect.JOINS));
     }
 
     /** What a buyer's rental may take. Card credit does not buy resold hours. */
@@ -160,9 +161,12 @@ public final class Matcher {
                                 .flatMap(book -> book.best(want, sources == Sources.ALL, admits).stream()),
                         grid.resales.stream()
                                 .filter(lease -> sources == Sources.ALL && admits.test(grid.cluster(lease.clusterId)))
-                                .flatMap(lease -> Slices.matchResale(grid, lease, want).stream()));
+                                .flatMap(lease ->
+                                        Slices.matchResale(grid.clock, grid.customers, grid.clusters, lease, want)
+                                                .stream()));
         // Offered hours can move to the buyer's workload only within their cluster.
-        Optional<Cluster> home = direct.filter(match -> Packing.effect(match, grid) == Packing.Effect.JOINS)
+        Optional<Cluster> home = direct.filter(
+                        match -> Packing.effect(match, grid.clock, grid.contracts) == Packing.Effect.JOINS)
                 .filter(match -> match.priceMicros() <= paidMicros(want).getOrDefault(match.cluster().id, 0L))
                 .map(Match::cluster);
         return Stream.concat(offered.filter(match -> home.orElse(match.cluster()) == match.cluster()), direct.stream())
@@ -202,7 +206,7 @@ public final class Matcher {
             boolean mayJoin = homeMicros != null && (isAsCheap || ask.priceMicros() <= homeMicros);
             boolean maySpare = best == null || bestEffect == Packing.Effect.DISPLACES && (isAsCheap || isShort);
             Match match = mayJoin || maySpare ? pack(ask, want).orElse(null) : null;
-            Packing.Effect effect = match == null ? null : Packing.effect(match, grid);
+            Packing.Effect effect = match == null ? null : Packing.effect(match, grid.clock, grid.contracts);
             if (effect == Packing.Effect.JOINS) {
                 return Optional.of(match);
             }
@@ -267,7 +271,12 @@ public final class Matcher {
     List<Packing.Room> rooms(Cluster cluster, Want want) {
         Price price = cluster.prices.get(want.model());
         List<Packing.Room> rooms = Packing.rooms(
-                cluster, want, want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(), isDelivering, grid);
+                cluster,
+                want,
+                want.tier() == Tier.SPOT || price == null ? 0 : price.spareNodes(),
+                isDelivering,
+                grid.clock,
+                grid.contracts);
         rooms.removeIf(room -> !isDelivering && !room.node().isListed(want.toS()));
         return rooms;
     }

@@ -2,24 +2,38 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderTerms;
+import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
+import org.calx.grid.internal.state.CardCredit;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Providers;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
+import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiException;
 
 /** Checks the terms of a bid or an offer, and makes an order that is not yet stored. */
-record NewOrders(Grid grid, Matcher matcher) {
+record NewOrders(
+        GridClock clock,
+        Providers providers,
+        CardCredit cardCredit,
+        Table<Account> accounts,
+        Table<Cluster> clusters,
+        UserBudgets userBudgets,
+        Matcher matcher) {
     private static final int MAX_OPEN_PER_ACCOUNT = 10_000;
     private static final int USUAL_NODE_GPUS = 8;
 
@@ -39,27 +53,38 @@ record NewOrders(Grid grid, Matcher matcher) {
             throw ApiException.invalid(
                     "gpus", "must be whole nodes of " + order.window.nodeGpus() + "; set node_gpus for another size");
         }
-        if (order.expiresS <= grid.nowS() || order.expiresS > terms.startS()) {
+        if (order.expiresS <= clock.nowS() || order.expiresS > terms.startS()) {
             throw ApiException.invalid("expires_s", "must be in the future, and not after the window's start");
         }
         // Rejects a value that is too large for a lease.
         order.window.valueMicros(order.priceMicros, order.nodes);
-        Account account = grid.accounts.get(accountId);
+        Account account = accounts.get(accountId);
         if (account != null && account.orders.size() >= MAX_OPEN_PER_ACCOUNT) {
             throw GridErrors.LIMIT_REACHED.because("an account has at most " + MAX_OPEN_PER_ACCOUNT + " open orders");
         }
         return order;
     }
 
+    Order bid(int buyer, PlaceBuy request) {
+        Order bid = order(buyer, OrderSide.BUY, request.requestId(), request.model(), request.terms());
+        bid.grade = request.grade();
+        bid.region = request.region()
+                .map(name -> Texts.line(name).toUpperCase(Locale.ROOT))
+                .orElse(null);
+        bid.oneInterconnect = request.oneInterconnect();
+        bid.allOrNothing |= bid.oneInterconnect;
+        return bid;
+    }
+
     Order ofLease(Lease lease, PlaceSell request) {
-        grid.providers.requireAdmitted(grid.cluster(lease.clusterId));
-        new UserBudgets(grid).requireOwn(lease);
+        providers.requireAdmitted(clusters.require(lease.clusterId));
+        userBudgets.requireOwn(lease);
         Order offer = order(lease.accountId, OrderSide.SELL, request.requestId(), lease.model, request.terms());
         Window window = offer.window;
         LeaseParts.obstacle(lease, window).ifPresent(obstacle -> {
             throw GridErrors.WRONG_STATE.because(obstacle);
         });
-        if (lease.origin == Lease.Origin.RESALE && grid.cardCredit.hasPaidFor(lease)) {
+        if (lease.origin == Lease.Origin.RESALE && cardCredit.hasPaidFor(lease)) {
             // A cheap resale to an accomplice, who sells on at the full price, would turn card money into cash.
             throw GridErrors.WRONG_STATE.because("these hours were first paid by card, and are resold only once");
         }
@@ -121,12 +146,20 @@ record NewOrders(Grid grid, Matcher matcher) {
         if (!model.matches("[A-Za-z0-9][\\w. -]*")) {
             throw ApiException.invalid("model", "must be a name such as H100");
         }
-        if (startS % Amounts.HOUR_S != 0 || startS <= grid.nowS() || startS > grid.nowS() + Want.MAX_AHEAD_S) {
+        if (startS % Amounts.HOUR_S != 0 || startS <= clock.nowS() || startS > clock.nowS() + Want.MAX_AHEAD_S) {
             throw ApiException.invalid(
                     "start_s",
                     "must be a whole hour within 366 days after the venue's time, "
-                            + Instant.ofEpochSecond(grid.nowS()));
+                            + Instant.ofEpochSecond(clock.nowS()));
         }
         return new Window(matcher.offeredName(model), nodeGpus, startS, startS + hours * Amounts.HOUR_S);
+    }
+
+    Cluster ownCluster(int accountId, long clusterId) {
+        Cluster cluster = clusters.owned(accountId, clusterId);
+        if (cluster.left) {
+            throw GridErrors.NOT_FOUND.because("cluster " + clusterId + " has left");
+        }
+        return cluster;
     }
 }

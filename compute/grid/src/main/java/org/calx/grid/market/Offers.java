@@ -85,7 +85,7 @@ public final class Offers {
                 rooms.stream().collect(Collectors.toMap(Packing.Room::node, Packing.Room::units));
         long priceMicros = pricing.priceMicros(cluster, model, Tier.STANDARD);
         cluster.pool(model).nodes.stream()
-                .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(nowS + 1))
+                .filter(node -> node.isSellable(GradeClass.C, grid.clock) && node.isListed(nowS + 1))
                 .sorted(Comparator.comparing(node -> node.spec.grade().gradeClass()))
                 .collect(Collectors.groupingBy(
                         node -> List.of(node.spec.grade().gradeClass(), Platforms.of(node)),

@@ -93,7 +93,7 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
         Node node = placement.node;
         return mayBuy(node.cluster, want)
                 && matcher.sells(node.cluster, want.model())
-                && node.isSellable(want.grade(), grid)
+                && node.isSellable(want.grade(), grid.clock)
                 && node.isOffered(want.fromS(), want.toS())
                 && matcher.canGuarantee(
                         node.cluster.accountId,
@@ -106,7 +106,7 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
     private long roomUntilS(Placement placement, Want want) {
         for (long atS = want.fromS(); atS < want.toS(); atS = placement.drawEdgeAfterS(atS)) {
             Want part = want.during(atS, Math.min(want.toS(), placement.drawEdgeAfterS(atS)));
-            int free = new Tenancy(grid, placement.node, grid.nowS())
+            int free = new Tenancy(grid.contracts, placement.node, grid.nowS())
                     .space(part, false)
                     .units();
             if (free < placement.boughtUnits(atS)) {

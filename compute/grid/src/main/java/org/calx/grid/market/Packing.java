@@ -6,10 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /** Chooses nodes within one cluster. */
 final class Packing {
@@ -64,16 +66,17 @@ final class Packing {
      * @param spares how many wholly free nodes to leave out
      * @param isSold whether the hours were sold earlier
      */
-    static List<Room> rooms(Cluster cluster, Want want, int spares, boolean isSold, Grid grid) {
-        long nowS = grid.nowS();
-        long realS = grid.realS();
+    static List<Room> rooms(
+            Cluster cluster, Want want, int spares, boolean isSold, GridClock clock, Table<FirmContract> contracts) {
+        long nowS = clock.nowS();
+        long realS = clock.realS();
         boolean firm = want.tier() != Tier.SPOT;
         List<Room> rooms = new ArrayList<>();
         for (Node node : cluster.pool(want.model()).nodes) {
             if (!node.isSellable(want.grade(), nowS, realS)) {
                 continue;
             }
-            Tenancy.Space space = new Tenancy(grid, node, nowS).space(want, isSold);
+            Tenancy.Space space = new Tenancy(contracts, node, nowS).space(want, isSold);
             if (space.units() > 0 && want.minShare().isMetBy(node) && !node.hasMaintenance(want.fromS(), want.toS())) {
                 rooms.add(new Room(
                         node,
@@ -95,10 +98,10 @@ final class Packing {
     }
 
     /** A match displaces if it does so on any node, and otherwise joins if it does on any. */
-    static Effect effect(Match match, Grid grid) {
+    static Effect effect(Match match, GridClock clock, Table<FirmContract> contracts) {
         List<Effect> effects = match.placements().stream()
-                .map(each ->
-                        Effect.of(new Tenancy(grid, each.node, grid.nowS()).space(match.want(), false), each.units))
+                .map(each -> Effect.of(
+                        new Tenancy(contracts, each.node, clock.nowS()).space(match.want(), false), each.units))
                 .toList();
         return effects.contains(Effect.DISPLACES) ? Effect.DISPLACES : Collections.min(effects);
     }

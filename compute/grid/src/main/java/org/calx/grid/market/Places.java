@@ -14,7 +14,6 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 
 /**
  * Keeps workloads on their nodes. Hours that have not begun can change nodes within their cluster at no cost to anybody, so they move to
@@ -54,7 +53,8 @@ record Places(Grid grid, Matcher matcher) {
     }
 
     private void moveToWorkload(Placement placement) {
-        Account buyer = grid.accounts.get(Purpose.of(grid, placement.lease).accountId());
+        Account buyer =
+                grid.accounts.get(Purpose.of(grid.contracts, placement.lease).accountId());
         long nowS = grid.nowS();
         List<Node> homes = Stream.ofNullable(buyer)
                 .flatMap(account -> account.leases.stream())
@@ -99,7 +99,7 @@ record Places(Grid grid, Matcher matcher) {
     private boolean fits(Placement placement, Node node) {
         return node.spec.model().equals(placement.node.spec.model())
                 && node.payee() == placement.payee
-                && node.isSellable(placement.lease.grade, grid)
+                && node.isSellable(placement.lease.grade, grid.clock)
                 && node.isOffered(placement.fromS, placement.toS)
                 && node.share().covers(placement.node.share())
                 && placement.lease.placements.stream().noneMatch(each -> each.node == node)
@@ -107,13 +107,13 @@ record Places(Grid grid, Matcher matcher) {
     }
 
     private Tenancy.Space space(Placement placement, Node node) {
-        return new Tenancy(grid, node, grid.nowS()).space(want(placement), false);
+        return new Tenancy(grid.contracts, node, grid.nowS()).space(want(placement), false);
     }
 
     private Want want(Placement placement) {
         Lease lease = placement.lease;
         return new Want(lease.model, placement.units, placement.fromS, placement.toS, lease.tier, lease.grade, null, 0)
-                .with(Purpose.of(grid, lease));
+                .with(Purpose.of(grid.contracts, lease));
     }
 
     private static boolean without(Placement booking, BooleanSupplier test) {
@@ -136,7 +136,7 @@ record Places(Grid grid, Matcher matcher) {
 
     private void giveNotice(Node node) {
         long nowS = grid.nowS();
-        new Tenancy(grid, node, nowS).displacements().forEach((job, hereS) -> {
+        new Tenancy(grid.contracts, node, nowS).displacements().forEach((job, hereS) -> {
             if (hereS == (job.displacedS == 0 ? Tenancy.NEVER : job.displacedS)) {
                 return;
             }
@@ -152,7 +152,7 @@ record Places(Grid grid, Matcher matcher) {
                         .about(lease.id)
                         .inState("node_sold")
                         .by(atS);
-                Notices.add(grid.runtime, grid.sql(), job.accountId, "job " + job.id + " displaced " + atS, notice);
+                grid.notifier.add(job.accountId, "job " + job.id + " displaced " + atS, notice);
             }
         });
     }
@@ -163,7 +163,7 @@ record Places(Grid grid, Matcher matcher) {
 
     private long displacedS(Lease lease, Job job) {
         return lease.current(lease.endS).stream()
-                .mapToLong(placement -> new Tenancy(grid, placement.node, grid.nowS())
+                .mapToLong(placement -> new Tenancy(grid.contracts, placement.node, grid.nowS())
                         .displacements()
                         .getOrDefault(job, Tenancy.NEVER))
                 .min()

@@ -41,6 +41,7 @@ public final class Plans {
 
     private final Grid grid;
     private final Function<Job, Optional<Map<String, String>>> secrets;
+    private final LateMonths lateMonths;
 
     /** Plans the clusters of this grid. */
     public Plans(Grid grid) {
@@ -51,6 +52,7 @@ public final class Plans {
     public Plans(Grid grid, Function<Job, Optional<Map<String, String>>> secrets) {
         this.grid = grid;
         this.secrets = secrets;
+        lateMonths = new LateMonths(grid.clock, grid.customers, grid.leases, grid.contracts);
     }
 
     /** Stores what a cluster's agent supports, if that has changed. */
@@ -148,7 +150,7 @@ public final class Plans {
         return Successions.idleHours(grid, lease).stream()
                 .mapToLong(placement -> placement.toS)
                 .findFirst()
-                .orElseGet(() -> new LateMonths(grid).keptUntilS(lease));
+                .orElseGet(() -> lateMonths.keptUntilS(lease));
     }
 
     /** Takes the places in which logins have left processes, and returns the units that workloads take from other leases. */

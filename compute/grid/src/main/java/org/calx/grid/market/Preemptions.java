@@ -4,14 +4,12 @@ import java.util.Comparator;
 import java.util.List;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 
 /** Takes machines from spot leases for the leases that have reserved them. */
 record Preemptions(Grid grid, Leases leases) {
@@ -38,7 +36,7 @@ record Preemptions(Grid grid, Leases leases) {
     /** A lease whose job is requeued keeps its money, and waits for {@link JobRentals#resume}. */
     private void preempt(Lease lease) {
         Notice notice = Notice.of(Notice.Topic.PREEMPTION).about(lease.id);
-        Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
+        grid.notifier.add(lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
         if (lease.jobs.stream().noneMatch(job -> job.isRequeued)) {
             lease.use.isInterrupted = lease.budgetLeftS() >= Tenancy.STEP_S;
             leases.end(lease, "preempted");
@@ -47,8 +45,7 @@ record Preemptions(Grid grid, Leases leases) {
         grid.note(lease, "preempted; it is not billed until it has machines again");
         lease.preempt(grid.nowS());
         for (Job job : lease.jobs) {
-            new WorkloadStates(grid)
-                    .interrupt(job, "preempted; it starts again when spot machines are free at its price");
+            grid.workloads.interrupt(job, "preempted; it starts again when spot machines are free at its price");
         }
     }
 }

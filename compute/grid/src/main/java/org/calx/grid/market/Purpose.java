@@ -2,8 +2,8 @@ package org.calx.grid.market;
 
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.FirmContract;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /**
  * Whom machines are wanted for, which decides whose running workloads they join and whose they avoid.
@@ -20,9 +20,9 @@ record Purpose(int accountId, int ownerId, boolean isWorkload) {
     }
 
     /** The nodes that are set aside for a contract are its buyer's. */
-    static Purpose of(Grid grid, Lease lease) {
+    static Purpose of(Table<FirmContract> contracts, Lease lease) {
         if (lease.origin == Lease.Origin.AUCTION) {
-            FirmContract contract = grid.contracts.get(lease.id);
+            FirmContract contract = contracts.get(lease.id);
             return contract == null ? ANYONE : hoursOf(contract.accountId);
         }
         return lease.origin == Lease.Origin.JOB || lease.tier == Tier.SPOT

@@ -51,12 +51,14 @@ public final class Registry {
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9][\\w.-]*");
 
     private final Grid grid;
+    private final DiskCopies diskCopies;
     private final SecureRandom random = Environment.secureRandom();
     private long checkedS;
 
     /** Keeps the clusters of this grid. */
     public Registry(Grid grid) {
         this.grid = grid;
+        diskCopies = new DiskCopies(grid);
     }
 
     /** A token with which one cluster can join the account within a day. */
@@ -339,7 +341,7 @@ public final class Registry {
         for (Instance instance : grid.instances.open()) {
             if (instance.isPlaced()
                     && nodes.contains(grid.nodes.get(instance.nodeId))
-                    && !new DiskCopies(grid).isConfirmed(instance)) {
+                    && !diskCopies.isConfirmed(instance)) {
                 throw GridErrors.WRONG_STATE.because(
                         "node " + grid.nodes.get(instance.nodeId).spec.name() + " keeps a buyer's disk under lease "
                                 + instance.diskLeaseId

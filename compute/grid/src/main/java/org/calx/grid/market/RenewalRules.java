@@ -12,13 +12,12 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Ownership;
 import org.calx.grid.state.Renewal;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 
 /**
  * The terms on which a lease renews. Its price rises only after its fixed time, after a notice, and as far as its buyer has accepted.
  * It is then fixed anew.
  */
-record RenewalRules(Grid grid, Pricing pricing) {
+record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
     /** A lease this young renews at its own price, which its own demand may since have raised. */
     private static final long FRESH_S = 300;
 
@@ -53,7 +52,7 @@ record RenewalRules(Grid grid, Pricing pricing) {
             throw GridErrors.WRONG_STATE.because(
                     "lease " + lease.id + " does not renew; while it runs, give it a budget first");
         }
-        new UserBudgets(grid).requireOwn(lease);
+        budgets.requireOwn(lease);
         lease.renewal.acceptedPriceMicros = maxPriceMicros;
         grid.note(lease, "its buyer accepts a price of up to " + Amounts.decimal(maxPriceMicros));
         if (lease.use.isOwnHoursOnly
@@ -108,7 +107,7 @@ record RenewalRules(Grid grid, Pricing pricing) {
                 .about(lease.id)
                 .inState("price_rising")
                 .by(fromS);
-        Notices.add(grid.runtime, grid.sql(), lease.accountId, "lease " + lease.id + " rises " + fromS, notice);
+        grid.notifier.add(lease.accountId, "lease " + lease.id + " rises " + fromS, notice);
     }
 
     private void fix(Lease lease, long priceMicros) {
@@ -140,7 +139,7 @@ record RenewalRules(Grid grid, Pricing pricing) {
             throw GridErrors.WRONG_STATE.because(
                     "only machines that are rented from a provider's offer renew, until their lease is over");
         }
-        new UserBudgets(grid).requireOwn(lease);
+        budgets.requireOwn(lease);
         if (budgetMicros.equals(Optional.of(0L))) {
             grid.note(lease, "it does not renew");
             lease.renewOn(null);
@@ -195,6 +194,6 @@ record RenewalRules(Grid grid, Pricing pricing) {
                 .about(lease.id)
                 .inState("cannot_renew")
                 .by(lease.endS);
-        Notices.add(grid.runtime, grid.sql(), lease.accountId, "lease " + lease.id + " ends " + lease.endS, notice);
+        grid.notifier.add(lease.accountId, "lease " + lease.id + " ends " + lease.endS, notice);
     }
 }

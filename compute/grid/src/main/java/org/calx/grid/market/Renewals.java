@@ -194,7 +194,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
     private long coveredS(Lease lease) {
         return lease.current(lease.endS).stream()
                 .filter(_ -> lease.origin != Lease.Origin.JOB && lease.isOccupied(grid.nowS()))
-                .mapToLong(placement -> new Tenancy(grid, placement.node, grid.nowS()).coveredS(placement))
+                .mapToLong(placement -> new Tenancy(grid.contracts, placement.node, grid.nowS()).coveredS(placement))
                 .max()
                 .orElse(Tenancy.NEVER);
     }

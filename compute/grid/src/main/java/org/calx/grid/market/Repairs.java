@@ -15,7 +15,6 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.Needs;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -32,16 +31,18 @@ public final class Repairs {
 
     private final Grid grid;
     private final Matcher matcher;
+    private final Reconnects reconnects;
 
     /** Repairs the leases of this grid. */
     public Repairs(Grid grid, Matcher matcher) {
         this.grid = grid;
         this.matcher = matcher;
+        reconnects = new Reconnects(grid.clock, grid.runtime);
     }
 
     /** Replaces a live lease's failed nodes from its cluster, or else buys it in. @return whether all its nodes now work */
     boolean repair(Lease lease) {
-        if (lease.current(grid.nowS()).stream().anyMatch(each -> new Reconnects(grid).isUnheard(each.node))) {
+        if (lease.current(grid.nowS()).stream().anyMatch(each -> reconnects.isUnheard(each.node))) {
             return false;
         }
         boolean whole = lease.fault == null;
@@ -91,7 +92,9 @@ public final class Repairs {
     private boolean canMove(Lease lease, Cluster cluster) {
         return cluster.id != lease.clusterId
                 && cluster.simulated == grid.clusters.get(lease.clusterId).simulated
-                && lease.jobs.stream().allMatch(job -> Needs.areMetBy(cluster, job.needs) && job.allows(grid, cluster));
+                && lease.jobs.stream()
+                        .allMatch(job ->
+                                Needs.areMetBy(cluster, job.needs) && job.providers.allows(grid.clusters, cluster));
     }
 
     private void noteOnce(Lease lease, String text) {
@@ -160,7 +163,7 @@ public final class Repairs {
                         idle,
                         isDrawing
                                 ? Stream.<Node>empty()
-                                : Packing.rooms(old.node.cluster, want, 0, false, grid).stream()
+                                : Packing.rooms(old.node.cluster, want, 0, false, grid.clock, grid.contracts).stream()
                                         .filter(room -> room.units() >= old.units)
                                         .map(Packing.Room::node))
                 .filter(node -> !own.contains(node) && !taken.contains(node))
@@ -203,7 +206,7 @@ public final class Repairs {
         to.forEach(placement -> grid.book(lease, placement));
         for (Job job : lease.jobs) {
             if (lease.state == LeaseState.RUNNING) {
-                new WorkloadStates(grid).restart(job, "starts again on a replacement");
+                grid.workloads.restart(job, "starts again on a replacement");
             }
         }
     }

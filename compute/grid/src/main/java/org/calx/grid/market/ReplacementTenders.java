@@ -58,7 +58,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 signed.region());
         grid.changed(contract).damagesTest.tenderId = grid.tenders.add(tender).id;
         tenders.setAside(tender, contract);
-        new ContractNotices(grid).both(contract, "damages_tested", 0, tender.expiresS);
+        new ContractNotices(grid.settings, grid.notifier).both(contract, "damages_tested", 0, tender.expiresS);
     }
 
     /** Why no tender can be asked for now; empty if one can. */
@@ -139,7 +139,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 && draft.basisMicros != null
                 && sign(tender) * (draft.basisMicros - oldMicros) < 0) {
             draft.basisMicros = oldMicros;
-            draft.provider.secureUpfront(new ContractValue(grid, draft).riseMicros(_ -> true));
+            draft.provider.secureUpfront(grid.contractValues.of(draft).riseMicros(_ -> true));
         }
     }
 
@@ -177,14 +177,14 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
 
     /** Answers are compared with the curve of their own time, so that asking for a test is no option on the index. */
     private void closeAnswers(Tender tender, FirmContract contract) {
-        ModelCurve curve = new ModelCurve(grid, contract.model);
+        ModelCurve curve = grid.curves.of(contract.model);
         // The injured party must not lose its time to sign to an outage of the venue.
         if (curve.isEmpty() || grid.nowS() > tender.expiresS - DamagesTest.SIGN_S / 2) {
             tender.answers.clear();
             return;
         }
         long curveMicros = tender.terms.pricing() == ContractPricing.FIXED
-                ? new ContractValue(grid, contract).curveMeanMicros(month -> month.startS >= tender.terms.startS())
+                ? grid.contractValues.of(contract).curveMeanMicros(month -> month.startS >= tender.terms.startS())
                 : 0;
         grid.changed(contract).damagesTest.neutralMicros = curveMicros + contract.basisMicros;
     }
@@ -197,7 +197,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         grid.changed(tender).isTesting = false;
         tender.isClosed = true;
         tenders.contracts().damages.correct(contract, tender.isSale ? micros : -micros);
-        new ContractNotices(grid).both(contract, "damages_final", 0, 0);
+        new ContractNotices(grid.settings, grid.notifier).both(contract, "damages_final", 0, 0);
     }
 
     private long correctionMicros(Tender tender, FirmContract contract, Stream<Tender.Answer> answers) {

@@ -15,7 +15,7 @@ import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 
 /** Sends a renewing job back to its account's queue when it has lost its machines, with what is left of its budget. */
-record Requeues(Grid grid, Leases leases) {
+record Requeues(Grid grid, Leases leases, Reconnects reconnects) {
     /** How long its provider has to deliver its checkpoint. */
     private static final long DELIVERY_S = Amounts.HOUR_S;
 
@@ -52,7 +52,7 @@ record Requeues(Grid grid, Leases leases) {
             return false;
         }
         Job job = lease.jobs.getFirst();
-        WorkloadStates states = new WorkloadStates(grid);
+        WorkloadStates states = grid.workloads;
         boolean isQueued = job.instanceId == 0 && job.serviceId == 0;
         if (!lease.use.isInterrupted) {
             grid.changed(lease).use.isInterrupted = true;
@@ -64,7 +64,7 @@ record Requeues(Grid grid, Leases leases) {
             return false;
         }
         if (job.isDelivering()
-                && !new Reconnects(grid).isGone(grid.cluster(lease.clusterId))
+                && !reconnects.isGone(grid.cluster(lease.clusterId))
                 && nowS < grid.outages().endS(job.interruptedS, DELIVERY_S)) {
             return true;
         }

@@ -12,7 +12,6 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Resell;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.state.IdleFloor;
 import org.calx.grid.money.Settlement;
@@ -33,12 +32,14 @@ public final class Resales {
     private final Grid grid;
     private final Leases leases;
     private final Settlement settlement;
+    private final UserBudgets userBudgets;
 
     /** Resells the leases of this grid. */
     public Resales(Grid grid, Leases leases, Settlement settlement) {
         this.grid = grid;
         this.leases = leases;
         this.settlement = settlement;
+        userBudgets = new UserBudgets(grid);
     }
 
     /** Offers the rest of one of an account's leases, or a contract's unpaid months. Returns the lease that has those hours. */
@@ -78,7 +79,7 @@ public final class Resales {
             throw GridErrors.WRONG_STATE.because(
                     "only a standard lease that was rented from a provider can be resold whole; the lease book also takes resold and converted hours, and the months of contracts");
         }
-        new UserBudgets(grid).requireOwn(lease);
+        userBudgets.requireOwn(lease);
         if (!lease.offers.isEmpty()) {
             throw GridErrors.WRONG_STATE.because(
                     "lease " + lease.id + " has offers in the lease book; cancel them first");
@@ -136,7 +137,7 @@ public final class Resales {
         }
         long costMicros = sold.pricesMicros.floorEntry(fromS).getValue();
         bought.begin(fromS, bought.priceMicros());
-        new LeaseStates(grid).move(bought, LeaseState.RESERVED);
+        grid.leaseStates.move(bought, LeaseState.RESERVED);
         bought.placements.addAll(Slices.copies(sold, fromS, bought.endS));
         bought.placements.forEach(placement -> placement.costMicros = costMicros);
         leases.journal.leases().coverResaleLoss(Held.rent(sold), bought, costMicros);
@@ -164,7 +165,7 @@ public final class Resales {
                         null)
                 .lease(sold.accountId, Lease.Origin.RENT, null);
         rest.pricesMicros.putAll(sold.pricesMicros.tailMap(fromS));
-        new LeaseStates(grid).move(rest, LeaseState.RESERVED);
+        grid.leaseStates.move(rest, LeaseState.RESERVED);
         rest.inheritFrom(sold);
         leases.journal.leases().fundPart(sold, rest);
         rest.offerRest(new Lease.Resale(fromS, sold.resale.priceMicros(), 0));

@@ -110,7 +110,7 @@ final class Reservations {
             if (kept <= 0) {
                 leases.free(lots(sale).removeLast());
             } else {
-                Slices.replace(grid, lot, first(lot.during(lot.startS, lot.endS), lot, (int) kept));
+                grid.bookings.replace(lot, first(lot.during(lot.startS, lot.endS), lot, (int) kept));
             }
         }
     }
@@ -132,8 +132,8 @@ final class Reservations {
                 .toList();
         List<List<Placement>> chosen = without(sale, () -> clusters.stream()
                 .flatMap(cluster -> Packing.pack(cluster, want, matcher.rooms(cluster, want)).stream())
-                .min(Comparator.comparing(
-                        placements -> Packing.effect(Slices.match(want.model(), placements, 0), grid)))
+                .min(Comparator.comparing(placements ->
+                        Packing.effect(Slices.match(want.model(), placements, 0), grid.clock, grid.contracts)))
                 .map(List::of)
                 .orElseGet(() -> scattered(clusters, want)));
         if (chosen.stream().mapToLong(Slices::units).sum() > reserved(sale)) {

@@ -4,16 +4,18 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
+import org.calx.grid.state.Table;
 
 /**
  * Providers' offers whose windows have begun. They set no nodes aside: each is a price for so many of its cluster's free GPUs, so it
  * serves any size and any seconds, and takes no capacity from a rental that it does not serve.
  */
-record RunningOffers(Grid grid) {
+record RunningOffers(Transactions transactions, GridClock clock, Table<Cluster> clusters) {
     /** The cluster's cheapest offer below a price that covers all of a demand. */
     Optional<Order> best(Cluster cluster, Want want, long belowMicros) {
         return cluster.runningOffers.stream()
@@ -46,17 +48,17 @@ record RunningOffers(Grid grid) {
     }
 
     void use(Order offer, Lease lease, long fromS, long toS) {
-        grid.changed(offer).uses.removeIf(use -> use.toS() <= grid.nowS());
+        transactions.changed(offer).uses.removeIf(use -> use.toS() <= clock.nowS());
         offer.uses.add(new Order.Use(lease.id, lease.units, fromS, toS));
-        grid.changed(lease).takeOfferPrice();
+        transactions.changed(lease).takeOfferPrice();
     }
 
     /** Puts the hours that a lease has lost at its end on offer again. */
     void giveBack(Lease lease) {
-        List<Order> offers = lease.hasOfferPrice ? grid.cluster(lease.clusterId).runningOffers : List.of();
+        List<Order> offers = lease.hasOfferPrice ? clusters.require(lease.clusterId).runningOffers : List.of();
         for (Order offer : offers) {
             if (offer.uses.removeIf(use -> use.leaseId() == lease.id && use.toS() > lease.endS)) {
-                grid.changed(offer);
+                transactions.changed(offer);
             }
         }
     }

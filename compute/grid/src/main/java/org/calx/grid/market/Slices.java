@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /** Placements for a window, divided into those that an order takes and the rest. None of them is booked. */
 record Slices(List<Placement> taken, List<Placement> rest) {
@@ -53,12 +55,6 @@ record Slices(List<Placement> taken, List<Placement> rest) {
         return placements.stream().mapToInt(placement -> placement.units).sum();
     }
 
-    /** Gives a lease that has not started other placements. */
-    static void replace(Grid grid, Lease lease, List<Placement> placements) {
-        grid.changed(lease).replacePlacements(placements, grid.nowS());
-        placements.forEach(placement -> grid.book(lease, placement));
-    }
-
     /** Standard hours on these placements, which share one cluster and one interval. */
     static Match match(String model, List<Placement> placements, long priceMicros) {
         Placement first = placements.getFirst();
@@ -68,8 +64,9 @@ record Slices(List<Placement> taken, List<Placement> rest) {
     }
 
     /** The offer of a lease's rest as a match, if it is for exactly these units, and the time lies within one of its prices. */
-    static Optional<Match> matchResale(Grid grid, Lease offered, Want want) {
-        Cluster cluster = grid.clusters.get(offered.clusterId);
+    static Optional<Match> matchResale(
+            GridClock clock, Customers customers, Table<Cluster> clusters, Lease offered, Want want) {
+        Cluster cluster = clusters.get(offered.clusterId);
         boolean fits = want.tier() == Tier.STANDARD
                 && offered.model.equals(want.model())
                 && offered.units == want.units()
@@ -83,9 +80,9 @@ record Slices(List<Placement> taken, List<Placement> rest) {
                 && offered.current(want.fromS()).stream()
                         .allMatch(placement -> want.minShare().isMetBy(placement.node))
                 && want.accepts(cluster)
-                && grid.maySell(offered.accountId)
+                && customers.maySell(offered.accountId)
                 && offered.current(want.fromS()).stream()
-                        .allMatch(placement -> placement.node.isSellable(want.grade(), grid)
+                        .allMatch(placement -> placement.node.isSellable(want.grade(), clock)
                                 && !placement.node.hasMaintenance(want.fromS(), want.toS()));
         return fits
                 ? Optional.of(new Match(

@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.leases.LeaseStates;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.protocol.internal.Drawing;
@@ -209,7 +207,7 @@ record Successions(Grid grid, Leases leases) {
     private Lease carry(Lease lease, List<Placement> placements) {
         Lease own = Slices.match(lease.model, placements, 0).lease(lease.holder(), Lease.Origin.JOB, null);
         own.carryJobsOf(lease.jobs.getFirst().userId);
-        new LeaseStates(grid).move(own, LeaseState.RESERVED);
+        grid.leaseStates.move(own, LeaseState.RESERVED);
         leases.open(own);
         link(own, lease);
         grid.changed(lease).use.heirId = own.id;
@@ -231,8 +229,7 @@ record Successions(Grid grid, Leases leases) {
         next.ifPresent(found -> {
             List<Job> jobs = List.copyOf(lease.jobs);
             move(lease, jobs, found);
-            jobs.forEach(
-                    job -> new WorkloadStates(grid).restart(job, "starts again on the nodes of lease " + found.id));
+            jobs.forEach(job -> grid.workloads.restart(job, "starts again on the nodes of lease " + found.id));
         });
         return next;
     }

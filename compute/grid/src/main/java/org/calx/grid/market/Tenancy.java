@@ -10,13 +10,14 @@ import java.util.Map;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.state.Draw;
+import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /**
  * The workloads of one node, as claims on its GPUs after their paid hours. Hours that a workload's own account has on the node cover its
@@ -40,7 +41,7 @@ final class Tenancy {
     private static final Comparator<Tenant> OLDEST_FIRST =
             Comparator.comparingLong(Tenant::startedS).thenComparingLong(tenant -> tenant.job.id);
 
-    private final Grid grid;
+    private final Table<FirmContract> contracts;
     private final Node node;
     private final long nowS;
     private final List<Tenant> tenants = new ArrayList<>();
@@ -83,8 +84,8 @@ final class Tenancy {
      */
     record Space(int units, int spareUnits, int ownUnits) {}
 
-    Tenancy(Grid grid, Node node, long nowS) {
-        this.grid = grid;
+    Tenancy(Table<FirmContract> contracts, Node node, long nowS) {
+        this.contracts = contracts;
         this.node = node;
         this.nowS = nowS;
         for (Placement booking : node.bookings) {
@@ -161,7 +162,7 @@ final class Tenancy {
                         .anyMatch(booking -> booking.covers(atS)
                                 && booking.lease.jobs.isEmpty()
                                 && booking.units - drawnUnits(booking, atS) >= want.units()
-                                && Purpose.of(grid, booking.lease).admits(buyer.accountId(), buyer.ownerId()));
+                                && Purpose.of(contracts, booking.lease).admits(buyer.accountId(), buyer.ownerId()));
     }
 
     /** Whether a booking can last until a later time without taking GPUs from another workload inside its notice. */
@@ -249,7 +250,7 @@ final class Tenancy {
         // Hours that are not paid yet, such as a contract's later months, have no draws.
         for (Placement booking : node.bookings) {
             if (!left.isEmpty() && booking.covers(atS) && booking.lease.jobs.isEmpty()) {
-                Purpose hours = Purpose.of(grid, booking.lease);
+                Purpose hours = Purpose.of(contracts, booking.lease);
                 int idle = booking.units - drawnUnits(booking, atS);
                 for (int at = 0; at < left.size() && idle > 0; at++) {
                     int taken = left.get(at).takes(hours, booking.lease.tier, idle);

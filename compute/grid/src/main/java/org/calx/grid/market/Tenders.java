@@ -18,7 +18,6 @@ import org.calx.grid.internal.contracts.Deposits;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
-import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.internal.state.Tender;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -117,7 +116,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         answer.ifPresent(made -> {
             tender.lastAnswerId = made.id();
             tender.answers.add(made);
-            new ContractNotices(grid).answered(tender, providerId);
+            new ContractNotices(grid.settings, grid.notifier).answered(tender, providerId);
         });
         return tender;
     }
@@ -161,7 +160,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         }
         try {
             if (tender.isSale) {
-                ContractValue value = new ContractValue(grid, draft.get());
+                ContractValue value = grid.contractValues.of(draft.get());
                 contracts.leases.checkLimits(
                         answer.providerId(),
                         value.rentMicros(draft.get().months.getFirst())
@@ -270,7 +269,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         contract.decayPpm = grid.contracts
                 .find(tender.replacedId)
                 .map(old -> old.decayPpm)
-                .orElseGet(() -> ModelCurve.decayPpm(grid, contract.model));
+                .orElseGet(() -> grid.curves.decayPpm(contract.model));
         contract.pricing = tender.terms.pricing();
         contract.priceMicros = answer.priceMicros();
         contract.buyer = party(contract.accountId);
@@ -283,14 +282,14 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             month.priceMicros = isFixed ? answer.priceMicros() : null;
             contract.months.add(month);
         }
-        ContractValue value = new ContractValue(grid, contract);
+        ContractValue value = grid.contractValues.of(contract);
         if (!isFixed && !value.hasCurve()) {
             return Optional.empty();
         }
         contract.basisMicros = isFixed ? value.basisMicros().orElse(null) : Long.valueOf(answer.priceMicros());
         contract.months.getFirst().priceMicros = value.priceMicros(contract.months.getFirst());
         if (!isFixed) {
-            contract.indexPeriods = new IndexRent(grid, contract).split();
+            contract.indexPeriods = new IndexRent(grid.curves, contract).split();
         }
         if (tender.replacedId != 0) {
             replacements().secure(tender, contract);
@@ -303,7 +302,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     private FirmContract.Party party(int accountId) {
         FirmContract.Party party = new FirmContract.Party();
         party.accountId = accountId;
-        party.depositPercent = new Deposits(grid).percent(accountId);
+        party.depositPercent = new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(accountId);
         return party;
     }
 

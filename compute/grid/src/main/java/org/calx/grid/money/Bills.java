@@ -34,6 +34,10 @@ import org.calx.service.method.ApiException;
 /** The record of what buyers were charged and providers earned, and the budgets that limit it. */
 public final class Bills {
     private final Grid grid;
+    private final EarlierCharges earlierCharges;
+    private final UserBudgets userBudgets;
+    private final UsageStatements usageStatements;
+    private final RentalTrades rentalTrades;
 
     /** What a charge is for. */
     public enum Kind {
@@ -61,17 +65,21 @@ public final class Bills {
     /** Keeps the bills of this grid. */
     public Bills(Grid grid) {
         this.grid = grid;
+        earlierCharges = new EarlierCharges(grid);
+        userBudgets = new UserBudgets(grid);
+        usageStatements = new UsageStatements(grid, grid.clock, grid.runtime, grid.settings, grid.clusters, this);
+        rentalTrades = new RentalTrades(grid.clusters, grid.leases, new Rentals(grid), this);
     }
 
     /** Gives the charges of earlier releases their lines on invoices, once. Internal: not a supported API. */
     public void adoptEarlierCharges() {
-        new EarlierCharges(grid).copy();
+        earlierCharges.copy();
     }
 
     /** A loss on a resale is on no bill, and without this a budget could be spent again and again. */
     void lose(Lease sold, long micros) {
         if (micros > 0) {
-            new UserBudgets(grid).charge(sold, micros);
+            userBudgets.charge(sold, micros);
             grid.sql()
                     .update(
                             "INSERT INTO resale_loss VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = resale_loss.micros + excluded.micros",
@@ -100,7 +108,7 @@ public final class Bills {
 
     /** @throws ApiException if holding this much more would exceed the account's budget, or that of the user who asks */
     public void checkBudget(int accountId, long micros) {
-        new UserBudgets(grid).check(accountId, micros);
+        userBudgets.check(accountId, micros);
         Account account = grid.accounts.get(accountId);
         if (account == null || account.budgetMicros == null) {
             return;
@@ -187,7 +195,7 @@ public final class Bills {
 
     /** The data of a month's invoice, with or without VAT, with a line for each model and kind of charge. */
     public Invoice invoice(int accountId, Invoice.Request request) {
-        return RentTax.desk(grid)
+        return RentTax.desk(grid, grid.clock, grid.taxRules)
                 .invoice(PaperSeries.RENT, accountId, request, grid.settings.currency(), billedUntilS(accountId));
     }
 
@@ -201,7 +209,7 @@ public final class Bills {
 
     /** A month's bill as signed commitments. Internal: not a supported API. */
     public CommittedUsage commit(int accountId, CommitUsage request) {
-        return new UsageStatements(grid, this).commit(accountId, month(request.month()), request);
+        return usageStatements.commit(accountId, month(request.month()), request);
     }
 
     private static YearMonth month(String text) {
@@ -232,7 +240,7 @@ public final class Bills {
     }
 
     List<RentalTrade> trades(LocalDate date, Set<String> terms) {
-        return new RentalTrades(grid, this).of(date, terms);
+        return rentalTrades.of(date, terms);
     }
 
     String groupDigest(int accountId) {

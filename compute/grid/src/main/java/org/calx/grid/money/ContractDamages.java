@@ -12,6 +12,7 @@ import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.Posting.Part;
+import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Grid;
@@ -35,8 +36,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         } else {
             onLost(contract, lease, fromS, lostUnitS, upheldRiseMicros);
             followOutage(contract, lease, fromS);
-            new RentAdjustments(grid, this)
-                    .count(contract, fromS, lease.settledS, lease.usedUnitS(fromS, lease.settledS));
+            rentAdjustments().count(contract, fromS, lease.settledS, lease.usedUnitS(fromS, lease.settledS));
         }
     }
 
@@ -45,7 +45,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         FirmContract contract = grid.contracts.get(lease.contract());
         if (contract != null) {
             onLost(contract, lease, lease.startS, lostUnitS, Optional.empty());
-            new RentAdjustments(grid, this).count(contract, lease.startS, lease.settledS, -lostUnitS);
+            rentAdjustments().count(contract, lease.startS, lease.settledS, -lostUnitS);
         }
     }
 
@@ -71,13 +71,13 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         long dueUnitS = 0;
         long usedUnitS = 0;
         long excusedUnitS = 0;
-        for (Lease part : new ContractParts(grid, contract).open().toList()) {
+        for (Lease part : new ContractParts(grid, grid.leases, contract).open().toList()) {
             long startS = Math.max(fromS, part.startS);
             long endS = Math.min(lease.settledS, part.endS);
             if (startS < endS && part.state != LeaseState.PENDING) {
                 dueUnitS += part.units * (endS - startS);
                 usedUnitS += part.usedUnitS(startS, endS);
-                excusedUnitS += new ExcusedHours(grid).unitS(part, startS, endS);
+                excusedUnitS += excusedHours().unitS(part, startS, endS);
             }
         }
         if (excusedUnitS > 0 && excusedUnitS == dueUnitS) {
@@ -92,7 +92,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         grid.changed(contract).outageS = Math.max(contract.outageS, lease.settledS);
         if (contract.cureDueS == 0 && lease.isLive()) {
             contract.cureDueS = grid.nowS() + FirmContract.CURE_S;
-            new ContractNotices(grid).both(contract, "outage", 0, contract.cureDueS);
+            new ContractNotices(grid.settings, grid.notifier).both(contract, "outage", 0, contract.cureDueS);
         } else if (contract.cureDueS != 0 && fromS >= contract.cureDueS) {
             contract.isUncured = true;
         }
@@ -129,7 +129,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             lossMicros = contract.floatsFor(lease)
                     ? 0
                     : ContractValue.valueMicros(
-                            month.priceMicros - new ContractValue(grid, contract).replacementMicros(month), unitS);
+                            month.priceMicros - grid.contractValues.of(contract).replacementMicros(month), unitS);
         }
         if (lease.origin == Lease.Origin.RESALE) {
             long costMicros = ContractValue.valueMicros(lease.placements.getFirst().costMicros, unitS);
@@ -179,17 +179,18 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** Pays the adjustments of rent at the index that are due, and returns whether any is still to come. */
     public boolean adjustRent(FirmContract contract) {
-        return new RentAdjustments(grid, this).advance(contract);
+        return rentAdjustments().advance(contract);
     }
 
     private LeaseDamages leaseDamages() {
-        return new LeaseDamages(grid, escrow.journal());
+        return new LeaseDamages(
+                grid, grid.curves, grid.leases, new ExcusedHours(grid, grid.clock, grid.runtime), escrow.journal());
     }
 
     private long riseMicros(FirmContract contract, Lease lease) {
         return contract.floatsFor(lease)
                 ? 0
-                : new ContractValue(grid, contract).hourlyRiseMicros(contract.monthOf(lease));
+                : grid.contractValues.of(contract).hourlyRiseMicros(contract.monthOf(lease));
     }
 
     private void credit(FirmContract contract, Lease lease, Lease.Claim claim, long unitS) {
@@ -313,5 +314,13 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
             posting.owe(flow, part, payeeId, leftMicros);
         }
+    }
+
+    private RentAdjustments rentAdjustments() {
+        return new RentAdjustments(grid, grid.curves, grid.leases, new ProviderTax(grid), this);
+    }
+
+    private ExcusedHours excusedHours() {
+        return new ExcusedHours(grid, grid.clock, grid.runtime);
     }
 }

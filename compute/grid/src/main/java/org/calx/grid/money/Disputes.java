@@ -7,13 +7,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 
 /** The course of a dispute: its fee, the provider's answer, and its deadline. A dispute of the fee alone has an empty interval. */
 public record Disputes(Grid grid, Metering metering, long deadlineS) {
@@ -34,7 +32,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
         }
         grid.note(lease, "disputed the fee of " + Amounts.decimal(lease.feeMicros) + ": " + reason);
         if (!lease.isOpen()) {
-            new LeaseStates(grid).move(lease, LeaseState.ENDED);
+            grid.leaseStates.move(lease, LeaseState.ENDED);
             grid.attach(lease);
         }
         lease.disputeFee(reason);
@@ -145,7 +143,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
                     .by(lease.disputeDueS);
             for (int accountId : respondents(lease)) {
                 String name = "dispute " + lease.id + " " + lease.disputeDueS + " " + accountId;
-                Notices.add(grid.runtime, grid.sql(), accountId, name, notice);
+                grid.notifier.add(accountId, name, notice);
             }
         } else {
             grid.note(

@@ -1,16 +1,18 @@
 package org.calx.grid.money;
 
 import java.util.concurrent.TimeUnit;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Lease;
 import org.calx.service.Outage;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.history.Losses;
 
 /**
  * The undelivered time for which no provider is blamed: a lease could not begin because the venue was away, or the venue has lost its
  * reports. It is not billed, and earns no damages. Machines that fail under a running lease are not excused by an outage.
  */
-record ExcusedHours(Grid grid) {
+record ExcusedHours(Transactions transactions, GridClock clock, ServiceRuntime runtime) {
     /** An agent needs this long to reconnect and prepare a lease. */
     private static final long RESTART_S = 300;
 
@@ -18,7 +20,7 @@ record ExcusedHours(Grid grid) {
     long unitS(Lease lease, long fromS, long toS) {
         long countedS = Math.max(fromS, Math.min(toS, handoverEndS(lease)));
         long unitS = missingUnitS(lease, fromS, countedS);
-        for (Outage outage : grid.outages().outages()) {
+        for (Outage outage : clock.outages().outages()) {
             long startS = Math.max(countedS, hasLostReports(outage) ? outage.fromS() : excusedFromS(lease, outage));
             long endS = Math.min(toS, outage.toS() + RESTART_S);
             if (startS < endS) {
@@ -55,10 +57,9 @@ record ExcusedHours(Grid grid) {
     }
 
     private boolean hasLostReports(Outage outage) {
-        return Losses.last(grid.sql())
-                .map(loss -> grid.followsVenueClock()
-                        ? grid.runtime.venue().venue().venueTimeNs(loss.fromNs())
-                        : loss.fromNs())
+        return Losses.last(transactions.sql())
+                .map(loss ->
+                        clock.followsVenueClock() ? runtime.venue().venue().venueTimeNs(loss.fromNs()) : loss.fromNs())
                 .map(TimeUnit.NANOSECONDS::toSeconds)
                 .filter(lostS -> lostS >= outage.fromS() - RESTART_S && lostS < outage.toS())
                 .isPresent();

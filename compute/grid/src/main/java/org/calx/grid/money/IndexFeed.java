@@ -26,6 +26,7 @@ public final class IndexFeed {
     private final Grid grid;
     private final Bills bills;
     private final BookTrades book;
+    private final Rentals rentals;
     private LocalDate written;
 
     /** Feeds the rentals of this grid, if its settings name a folder. */
@@ -33,6 +34,7 @@ public final class IndexFeed {
         this.grid = grid;
         this.bills = bills;
         book = new BookTrades(grid, bills);
+        rentals = new Rentals(grid);
     }
 
     /** A day's rentals without a term: the direct ones, and the near trades of the lease book. */
@@ -72,7 +74,7 @@ public final class IndexFeed {
                         bills.trades(date, Set.of(Rentals.MONTH)).stream(), book.monthly(date).stream())
                 .toList();
         if (grid.hasIndexFloors) {
-            IndexFloors floors = new IndexFloors(new Rentals(grid).ofDay(date), bills);
+            IndexFloors floors = new IndexFloors(rentals.ofDay(date), bills);
             near = floors.filter(near, Rentals.ON_DEMAND);
             monthly = floors.filter(monthly, Rentals.MONTH);
         }

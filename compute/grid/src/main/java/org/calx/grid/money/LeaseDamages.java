@@ -11,13 +11,16 @@ import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.Curves;
 import org.calx.grid.internal.state.ModelCurve;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** Makes the provider of a firm lease that has no contract pay the rise of the curve on the hours that it does not deliver. */
-record LeaseDamages(Grid grid, GridJournal journal) {
+record LeaseDamages(
+        Transactions transactions, Curves curves, Table<Lease> leases, ExcusedHours excusedHours, GridJournal journal) {
     /** So much lost time of a whole lease costs only its rent, since an unpaid claim stops all of a provider's sales. */
     private static final long FREE_LOSS_S = 24 * Amounts.HOUR_S;
 
@@ -31,7 +34,7 @@ record LeaseDamages(Grid grid, GridJournal journal) {
     void onSettled(Lease lease, long fromS, long lostUnitS, Optional<Long> upheldRiseMicros) {
         long allLostUnitS = lease.units * (lease.settledS - lease.startS)
                 - lease.billedUnitS
-                - new ExcusedHours(grid).unitS(lease, lease.startS, lease.settledS);
+                - excusedHours.unitS(lease, lease.startS, lease.settledS);
         long unitS = Math.min(lostUnitS, allLostUnitS - lease.units * FREE_LOSS_S);
         if (unitS > 0) {
             upheldRiseMicros
@@ -43,7 +46,7 @@ record LeaseDamages(Grid grid, GridJournal journal) {
 
     /** Pays for the hours that a lease has released, as if they had been undelivered then. */
     void compensateReleased(Lease lease) {
-        grid.changed(lease).markUndelivered(lease.releasedMicros);
+        transactions.changed(lease).markUndelivered(lease.releasedMicros);
         compensate(lease, lease.released, lease.units * (lease.released.toS() - lease.released.fromS()));
     }
 
@@ -65,7 +68,8 @@ record LeaseDamages(Grid grid, GridJournal journal) {
     void compensateRest(Lease lease, long fromS) {
         riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
             long unitS = lease.units * (lease.endS - fromS);
-            grid.changed(lease)
+            transactions
+                    .changed(lease)
                     .markUndelivered(
                             lease.origin == Lease.Origin.RESALE
                                     ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
@@ -76,7 +80,7 @@ record LeaseDamages(Grid grid, GridJournal journal) {
 
     /** The lease that the provider agreed to, if that is firm. */
     private Optional<Lease> firmOrigin(Lease lease) {
-        return grid.leases.find(lease.contract()).filter(first -> first.isFirm);
+        return leases.find(lease.contract()).filter(first -> first.isFirm);
     }
 
     private static long providerPriceMicros(Lease lease) {
@@ -99,7 +103,7 @@ record LeaseDamages(Grid grid, GridJournal journal) {
 
     /** The curve's mean move on an hour since it was agreed; 0 without a curve. */
     private long meanMoveMicros(Lease first, long fromS, long toS) {
-        ModelCurve curve = new ModelCurve(grid, first.model, first.agreedDecayPpm);
+        ModelCurve curve = curves.of(first.model, first.agreedDecayPpm);
         long weighted = 0;
         for (Map.Entry<Long, Long> agreed : first.agreedCurveMicros.entrySet()) {
             long startS = Math.max(fromS, agreed.getKey());

@@ -104,7 +104,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
 
     /** Rent that is not in escrow depends on the buyer's paying it, and on the provider's passing it on. */
     private Rating worseRating(FirmContract firm) {
-        Deposits deposits = new Deposits(grid);
+        Deposits deposits = new Deposits(grid, grid.runtime, grid.customers, grid.accounts);
         return Collections.max(List.of(deposits.rating(firm.accountId), deposits.rating(firm.provider.accountId)));
     }
 
@@ -193,7 +193,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
             dueMicros += Math.max(
                     0,
                     firm.runOnRentMicros
-                            - new ContractValue(grid, firm).rentMicros(month -> month.startS >= firm.runOnS));
+                            - grid.contractValues.of(firm).rentMicros(month -> month.startS >= firm.runOnS));
         }
         return new Recourse(dueMicros, comingMicros);
     }

@@ -42,11 +42,13 @@ public final class Metering {
 
     private final Grid grid;
     private final Settlement settlement;
+    private final LostLeases lostLeases;
 
     /** Meters the leases of this grid. */
     public Metering(Grid grid, Settlement settlement) {
         this.grid = grid;
         this.settlement = settlement;
+        lostLeases = new LostLeases(grid);
     }
 
     /** Applies a report, and keeps it as evidence. @throws ApiException if the signature is not the cluster's */
@@ -87,8 +89,9 @@ public final class Metering {
                 rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
             }
         }
-        places.keySet().stream().filter(id -> places.get(id).isEmpty()).forEach(id -> new LostLeases(grid)
-                .onUsage(cluster, id, report));
+        places.keySet().stream()
+                .filter(id -> places.get(id).isEmpty())
+                .forEach(id -> lostLeases.onUsage(cluster, id, report));
         Map<Long, Long> firstS =
                 report.intervals().stream().collect(Collectors.toMap(Interval::leaseId, Interval::fromS, Math::min));
         places.forEach((id, leases) ->

@@ -9,20 +9,28 @@ import org.calx.grid.internal.money.PaymentCause;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.state.Commission;
+import org.calx.grid.internal.state.Curves;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.tax.Gross;
 
 /** Counts the delivered hours of contracts at the index, and pays the difference between their instalments and the month's mean. */
-record RentAdjustments(Grid grid, ContractDamages damages) {
+record RentAdjustments(
+        Transactions transactions,
+        Curves curves,
+        Table<Lease> leases,
+        ProviderTax providerTax,
+        ContractDamages damages) {
     /** Spreads delivered unit-seconds, negative for a correction, evenly over an interval. */
     void count(FirmContract contract, long fromS, long toS, long unitS) {
-        new IndexRent(grid, contract).pending().forEach(period -> {
+        new IndexRent(curves, contract).pending().forEach(period -> {
             long endS = Math.min(toS, period.endS);
             long overlapS = endS - Math.max(fromS, period.startS);
             if (overlapS > 0) {
-                grid.changed(contract);
+                transactions.changed(contract);
                 period.deliveredUnitS =
                         Math.max(0, period.deliveredUnitS + Math.multiplyExact(unitS, overlapS) / (toS - fromS));
                 period.countedS = Math.max(period.countedS, endS);
@@ -36,8 +44,8 @@ record RentAdjustments(Grid grid, ContractDamages damages) {
      * @return whether any adjustment is still to come
      */
     boolean advance(FirmContract contract) {
-        IndexRent rent = new IndexRent(grid, contract);
-        ContractParts parts = new ContractParts(grid, contract);
+        IndexRent rent = new IndexRent(curves, contract);
+        ContractParts parts = new ContractParts(transactions, leases, contract);
         for (IndexRent.Period period : rent.pending().toList()) {
             boolean isOver = contract.state == FirmContractState.TERMINATED
                     && parts.open().findAny().isEmpty();
@@ -45,7 +53,7 @@ record RentAdjustments(Grid grid, ContractDamages damages) {
                     || rent.isFinal(period)
                             && parts.open().allMatch(lease -> lease.settledS >= Math.min(lease.endS, period.endS))) {
                 period.priceMicros = rent.priceMicros(period);
-                pay(grid.changed(contract), period, rent.amountMicros(period));
+                pay(transactions.changed(contract), period, rent.amountMicros(period));
             }
         }
         return rent.pending().findAny().isPresent();
@@ -63,7 +71,7 @@ record RentAdjustments(Grid grid, ContractDamages damages) {
         int providerId = contract.provider.accountId;
         item.sale().add(contract.accountId, providerId, new Gross(micros), 0);
         // Only held cash pays the venue. Any other tax is kept back from the provider's next rent.
-        long taxMicros = new ProviderTax(grid).take(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
+        long taxMicros = providerTax.take(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
         damages.pay(posting, contract, flow, Posting.Part.TAX, Commission.PAYEE_ID, taxMicros);
         damages.pay(posting, contract, flow, Posting.Part.OWN, flow.payeeId(), Math.abs(micros) - taxMicros);
         posting.post();

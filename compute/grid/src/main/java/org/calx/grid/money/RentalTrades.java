@@ -14,19 +14,19 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.SharedFacts.Rental;
 
 /** Sums a day's rentals outside the lease book by cluster, model and tier. */
-record RentalTrades(Grid grid, Bills bills) {
+record RentalTrades(Table<Cluster> clusters, Table<Lease> leases, Rentals firstSales, Bills bills) {
     List<RentalTrade> of(LocalDate date, Set<String> terms) {
         record Key(long clusterId, String model, Tier tier) {}
         Map<Key, List<Rental>> byKey = new TreeMap<>(Comparator.comparingLong(Key::clusterId)
                 .thenComparing(Key::model)
                 .thenComparing(key -> key.tier().name()));
-        for (Rental rental : new Rentals(grid).ofDay(date)) {
-            Lease lease = grid.leases.find(rental.leaseId()).orElseThrow();
+        for (Rental rental : firstSales.ofDay(date)) {
+            Lease lease = leases.find(rental.leaseId()).orElseThrow();
             if (!lease.isTraded && terms.contains(rental.term())) {
                 byKey.computeIfAbsent(
                                 new Key(lease.clusterAt(lease.startS), lease.model, lease.tier), _ -> new ArrayList<>())
@@ -35,7 +35,9 @@ record RentalTrades(Grid grid, Bills bills) {
         }
         return byKey.entrySet().stream()
                 .map(entry -> trade(
-                        grid.cluster(entry.getKey().clusterId()), entry.getKey().tier(), entry.getValue()))
+                        clusters.require(entry.getKey().clusterId()),
+                        entry.getKey().tier(),
+                        entry.getValue()))
                 .toList();
     }
 

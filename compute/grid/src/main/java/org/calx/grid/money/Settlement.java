@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Flow;
@@ -41,6 +40,10 @@ public final class Settlement {
 
     private final Bills bills;
     private final LeaseMoney money;
+    private final DiskRent diskRent;
+    private final ContractDamages contractDamages;
+    private final ExcusedHours excusedHours;
+    private final LostLeases lostLeases;
 
     /** Settles the leases of this grid. */
     public Settlement(Grid grid, Escrow escrow, Bills bills) {
@@ -49,6 +52,10 @@ public final class Settlement {
         journal = escrow.journal();
         this.bills = bills;
         money = journal.leases();
+        diskRent = new DiskRent(grid);
+        contractDamages = new ContractDamages(grid, escrow, bills);
+        excusedHours = new ExcusedHours(grid, grid.clock, grid.runtime);
+        lostLeases = new LostLeases(grid);
     }
 
     /** Does what is due for a lease that runs or has ended. @return when to call again, unless the lease changes before */
@@ -57,7 +64,7 @@ public final class Settlement {
         if (lease.dispute != null) {
             return Long.MAX_VALUE;
         }
-        long limitS = new DiskRent(grid).payableUntilS(lease);
+        long limitS = diskRent.payableUntilS(lease);
         if (lease.payableS == lease.settledS) {
             long completeS = Math.min(completeS(lease), limitS);
             boolean last = lease.isOver() && completeS == lease.endS;
@@ -167,14 +174,14 @@ public final class Settlement {
     }
 
     ContractDamages damages() {
-        return new ContractDamages(grid, escrow, bills);
+        return contractDamages;
     }
 
     /** Lost time at the first price. The allowance is that of the whole lease, and a credit is never taken back. */
     private long unpaidCreditMicros(Lease lease) {
         long lostUnitS = lease.units * (lease.settledS - lease.startS)
                 - lease.billedUnitS
-                - new ExcusedHours(grid).unitS(lease, lease.startS, lease.settledS);
+                - excusedHours.unitS(lease, lease.startS, lease.settledS);
         if (lease.origin == Lease.Origin.JOB) {
             // A job is not billed while it is fetched and started, and its buyer decides how long that takes.
             lostUnitS = Math.min(lostUnitS, failedUnitS(lease, lease.startS));
@@ -189,7 +196,7 @@ public final class Settlement {
 
     /** What is missing of the time that has just been settled. Only failures count for a lease that need not run throughout. */
     private long lostUnitS(Lease lease, long fromS, long usedUnitS) {
-        long excusedUnitS = new ExcusedHours(grid).unitS(lease, fromS, lease.settledS);
+        long excusedUnitS = excusedHours.unitS(lease, fromS, lease.settledS);
         long missingUnitS = Math.max(0, lease.units * (lease.settledS - fromS) - usedUnitS - excusedUnitS);
         return lease.origin == Lease.Origin.JOB || lease.tier == Tier.SPOT
                 ? Math.min(missingUnitS, failedUnitS(lease, fromS))
@@ -227,7 +234,7 @@ public final class Settlement {
     /** Pays the fee for releasing time early, to the account that sold it. */
     public void payFee(Lease lease, long micros, long fromS, long toS) {
         money.openFee(lease, micros);
-        new LostLeases(grid).noteFee(lease, micros);
+        lostLeases.noteFee(lease, micros);
         postFee(lease, Map.of(new Shares.Route(Shares.BUYER, lease.seller), micros), fromS, toS);
     }
 
@@ -297,7 +304,7 @@ public final class Settlement {
     /** Returns all that is still held for a lease that is over. */
     public void close(Lease lease) {
         if (lease.state != LeaseState.REJECTED) {
-            new LeaseStates(grid).move(lease, LeaseState.SETTLED);
+            grid.leaseStates.move(lease, LeaseState.SETTLED);
         }
         money.releaseAll(grid.changed(lease));
         grid.account(lease.accountId).leases.remove(lease);

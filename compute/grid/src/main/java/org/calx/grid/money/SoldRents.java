@@ -157,7 +157,8 @@ record SoldRents(Grid grid, Bills bills) {
             rent.paidMicros += micros;
             seller.soldRents.forEach((saleId, sold) -> {
                 if (sold == rent) {
-                    new LostRentSales(grid).note(seller.accountId, saleId, rent.investorId, micros, payee);
+                    new LostRentSales(grid, grid.runtime, grid.accounts)
+                            .note(seller.accountId, saleId, rent.investorId, micros, payee);
                 }
             });
             pay.accept(rent.investorId, micros);

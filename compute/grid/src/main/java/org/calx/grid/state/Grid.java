@@ -16,23 +16,28 @@ import java.util.function.Supplier;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Activity;
 import org.calx.grid.api.Renting.ActivityKind;
-import org.calx.grid.api.Renting.Note;
-import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.api.internal.Needing;
+import org.calx.grid.internal.state.Bookings;
 import org.calx.grid.internal.state.CardCredit;
 import org.calx.grid.internal.state.Commission;
+import org.calx.grid.internal.state.ContractValues;
+import org.calx.grid.internal.state.Curves;
+import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.DefaultImages;
 import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.HedgeRequest;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Notifier;
 import org.calx.grid.internal.state.Owners;
 import org.calx.grid.internal.state.Providers;
 import org.calx.grid.internal.state.Relations;
 import org.calx.grid.internal.state.Tender;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Unclaimed;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Work.JobState;
-import org.calx.model.AccountStatus;
 import org.calx.service.CustomerCountries;
 import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
@@ -41,8 +46,8 @@ import org.calx.service.internal.history.Outages;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.store.Transaction;
 
-/** The service's whole state, and the transactions that change it. */
-public final class Grid {
+/** The service's whole state, and the transactions that change it. A class that needs few of its parts takes those instead. */
+public final class Grid implements Transactions {
     private static final int MAX_ACTIVITY = 30;
 
     public final ServiceRuntime runtime;
@@ -78,11 +83,19 @@ public final class Grid {
 
     public final Settings settings;
     public final CountryBars bars;
+    public final GridClock clock;
+    public final Customers customers;
+    public final Bookings bookings;
+    public final Notifier notifier;
+    public final Curves curves;
+    public final ContractValues contractValues;
+    public final LeaseStates leaseStates;
+    public final WorkloadStates workloads;
     public final Providers providers = new Providers(this);
-    public final Relations relations = new Relations(this);
+    public final Relations relations;
     public final CardCredit cardCredit = new CardCredit(this);
-    public final Owners owners = new Owners(this);
-    public final Unclaimed unclaimed = new Unclaimed(this);
+    public final Owners owners;
+    public final Unclaimed unclaimed;
     public DefaultImages defaultImages = DefaultImages.NONE;
     public final Actor actor = new Actor(this);
     public final Ownership ownership = new Ownership(this);
@@ -138,7 +151,6 @@ public final class Grid {
     private final List<Runnable> finishers = new ArrayList<>();
     private final Set<Document> changed = new LinkedHashSet<>();
     private final ChangeWatch watch = new ChangeWatch(tables, changed);
-    private final GridClock clock;
     private Transaction transaction;
     private boolean mayHaveFreed;
 
@@ -152,20 +164,26 @@ public final class Grid {
         bars = new CountryBars(this, countries);
         this.runtime = runtime;
         this.settings = settings;
-        this.clock = new GridClock(clock, runtime);
+        this.clock = new GridClock(clock, runtime, () -> transaction != null);
+        customers = new Customers(runtime, accounts);
+        bookings = new Bookings(this, this.clock, customers, nodes, resales);
+        notifier = new Notifier(runtime, this);
+        curves = new Curves(runtime, settings, this.clock);
+        contractValues = new ContractValues(curves, leases, contracts);
+        leaseStates = new LeaseStates(this, this.clock);
+        workloads = new WorkloadStates(this, this.clock, notifier, leases);
+        relations = new Relations(this, runtime, accounts);
+        owners = new Owners(this, runtime, jobs);
+        unclaimed = new Unclaimed(this, this.clock, workloads, providers, jobs);
     }
 
     /** The time of leases, which is the venue's. It stands still within a transaction. */
     public long nowS() {
-        if (transaction == null) {
-            clock.read();
-        }
         return clock.nowS();
     }
 
     /** Real time, for what machines do: heartbeats, grades and tokens. It differs from {@link #nowS} in a rehearsal. */
     public long realS() {
-        nowS();
         return clock.realS();
     }
 
@@ -176,24 +194,21 @@ public final class Grid {
 
     /** Whether leases run on the venue's clock. */
     public boolean followsVenueClock() {
-        return clock.followsVenue();
+        return clock.followsVenueClock();
     }
 
     /** Usage before this time can no longer be reported. After the venue's clock has skipped, agents get a silence timeout to catch up. */
     public long reportCutoffS() {
-        long nowS = nowS();
-        // A fast clock skips all the time, so the cutoff lags instead of waiting for the skips to end.
-        long agedS = clock.agedS(settings.silenceS());
-        long untilS = clock.hasSkippedWithin(settings.silenceS()) ? agedS : nowS;
-        return Math.max(0, outages().startS(untilS, settings.reportDeadlineS()));
+        return clock.reportCutoffS(settings);
     }
 
     /** When customers and agents could not reach the service, in the time of leases. */
     public Outages.Timeline outages() {
-        return runtime.gaps().outages().on(followsVenueClock());
+        return clock.outages();
     }
 
     /** Runs work in a transaction and stores the documents that it changed. If it fails, memory is restored from the store. */
+    @Override
     public <T> T transact(Supplier<T> work) {
         return transact(null, work);
     }
@@ -230,17 +245,18 @@ public final class Grid {
         }
     }
 
-    /** Reads in the open transaction, or in a new one if there is none. */
+    @Override
     public <T> T read(Supplier<T> work) {
         return transaction == null ? transact(work) : work.get();
     }
 
-    /** The open transaction. */
+    @Override
     public Transaction sql() {
         return Objects.requireNonNull(transaction, "no transaction is open");
     }
 
     /** Marks a document for storing. A lease is also looked at again within a second. */
+    @Override
     public <T extends Document> T changed(T document) {
         sql();
         if (changed.add(document)) {
@@ -294,7 +310,7 @@ public final class Grid {
         finishers.add(finisher);
     }
 
-    /** Adds work that rebuilds an index whenever the documents are read from the store. */
+    @Override
     public void onLoad(Runnable loader) {
         loaders.add(loader);
     }
@@ -327,70 +343,37 @@ public final class Grid {
 
     /** Links a lease to its buyer and books its placements. */
     public void attach(Lease lease) {
-        account(lease.accountId).leases.add(lease);
-        lease.placements.forEach(placement -> book(lease, placement));
-        if (lease.resale != null && !lease.isOver()) {
-            resales.add(lease);
-        }
+        bookings.attach(lease);
     }
 
     /** Makes a placement take its node's capacity, unless it is over. */
     public void book(Lease lease, Placement placement) {
-        placement.lease = lease;
-        placement.node = nodes.get(placement.nodeId);
-        if (placement.node != null
-                && lease.origin != Lease.Origin.DISK
-                && !lease.isOver()
-                && placement.toS > Math.max(nowS(), placement.fromS)) {
-            placement.node.bookings.add(placement);
-            placement.node.cluster.leases.add(lease);
-        } else if (placement.node != null && lease.origin != Lease.Origin.DISK && lease.isLive()) {
-            // Its end has passed while the service was down, and its jobs may go on in other hours.
-            placement.node.cluster.leases.add(lease);
-        }
+        bookings.book(lease, placement);
     }
 
     /** An account's record, which is created on first use. */
     public Account account(int accountId) {
-        Account account = accounts.get(accountId);
-        if (account == null) {
-            account = new Account();
-            account.id = accountId;
-            account.accountId = accountId;
-            accounts.add(account);
-        }
-        return account;
+        return customers.account(accountId);
     }
 
     /** Whether an account may make new sales: it is not restricted, frozen, closed or withdrawn as a provider, and owes no refund. */
     public boolean maySell(int accountId) {
-        Account account = accounts.get(accountId);
-        return (account == null || account.owedMicros == 0 && account.admission != Admission.WITHDRAWN)
-                && isActive(accountId);
+        return customers.maySell(accountId);
     }
 
     /** Whether an account is neither restricted, frozen nor closed. */
     public boolean isActive(int accountId) {
-        return runtime.venue()
-                .accounts()
-                .find(accountId)
-                .filter(view -> view.status() != AccountStatus.ACTIVE)
-                .isEmpty();
+        return customers.isActive(accountId);
     }
 
     /** Whether an account's standing orders and quotes may stay: it is active, and not in default. */
     public boolean mayTrade(int accountId) {
-        return isActive(accountId)
-                && runtime.venue()
-                        .accounts()
-                        .find(accountId)
-                        .filter(runtime.venue()::isInDefault)
-                        .isEmpty();
+        return customers.mayTrade(accountId);
     }
 
     /** A cluster, even one that has left. */
     public Cluster cluster(long id) {
-        return clusters.find(id).orElseThrow();
+        return clusters.require(id);
     }
 
     /** Adds to the public events, if the transaction commits. */
@@ -407,14 +390,11 @@ public final class Grid {
 
     /** Ends a job that is not over. */
     public void finish(Job job, JobState state, String message) {
-        new WorkloadStates(this).finish(job, state, message);
+        workloads.finish(job, state, message);
     }
 
     /** Adds a line to a lease's history. */
     public void note(Lease lease, String text) {
-        changed(lease).notes.add(new Note(nowS(), Texts.line(text)));
-        if (lease.notes.size() > Lease.MAX_NOTES) {
-            lease.notes.removeFirst();
-        }
+        leaseStates.note(lease, text);
     }
 }

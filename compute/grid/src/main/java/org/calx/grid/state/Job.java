@@ -255,6 +255,6 @@ public final class Job extends Document {
 
     /** Whether its file lets it run there. */
     public boolean allows(Grid grid, Cluster cluster) {
-        return providers.allows(grid, cluster);
+        return providers.allows(grid.clusters, cluster);
     }
 }

@@ -38,8 +38,6 @@ public final class Lease extends Document {
     /** The model of a disk's lease. Those of machines are in upper case. */
     public static final String DISK_MODEL = "disk";
 
-    static final int MAX_NOTES = 20;
-
     private static final Set<Origin> COMMITTED =
             EnumSet.of(Origin.RENT, Origin.BID, Origin.RESALE, Origin.HEDGE, Origin.DELIVERY);
 

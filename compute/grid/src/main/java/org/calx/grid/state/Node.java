@@ -8,6 +8,7 @@ import org.calx.fleet.health.NodeTwin;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.state.GpuProofs;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -116,7 +117,12 @@ public final class Node extends Document {
 
     /** The same, by a grid's clocks. */
     public boolean isSellable(GradeClass minGrade, Grid grid) {
-        return isSellable(minGrade, grid.nowS(), grid.realS());
+        return isSellable(minGrade, grid.clock);
+    }
+
+    /** Whether it can be sold now in this grade or a better one. */
+    public boolean isSellable(GradeClass minGrade, GridClock clock) {
+        return isSellable(minGrade, clock.nowS(), clock.realS());
     }
 
     /** When its grade expires, in real time. */

@@ -98,6 +98,11 @@ public final class Table<T extends Document> {
         return closed;
     }
 
+    /** A document that is known to exist, open or not. */
+    public T require(long id) {
+        return find(id).orElseThrow();
+    }
+
     /** A document as the store has it, whatever is in memory. */
     public Optional<T> findStored(long id) {
         return stored.rows(grid.sql(), "id = ?", id).stream().map(stored::parse).findFirst();

@@ -46,7 +46,7 @@ class OneWriterRuleTest {
     void eachFieldOfStateOrMoneyHasOneWriter() {
         Map<String, Set<String>> writers = fieldWriters(new ClassFileImporter().importUrls(modules()));
         assertThat(writers)
-                .containsEntry("org.calx.grid.state.Lease.state", Set.of("org.calx.grid.internal.leases.LeaseStates"))
+                .containsEntry("org.calx.grid.state.Lease.state", Set.of("org.calx.grid.internal.state.LeaseStates"))
                 .containsEntry("org.calx.grid.state.Lease.heldMicros", Set.of("org.calx.grid.internal.money.Held"))
                 .containsKeys("org.calx.finance.credit.Facility.state", "org.calx.bridge.Transfer.micros");
         assertThat(shared(writers)).isEmpty();

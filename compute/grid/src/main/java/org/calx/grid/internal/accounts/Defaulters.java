@@ -28,6 +28,7 @@ public final class Defaulters {
     private final Leases leases;
     private final Fleets fleets;
     private final FirmContracts contracts;
+    private final AccountReports accountReports;
     private final Set<Integer> accountIds = new TreeSet<>();
 
     public Defaulters(Grid grid, Escrow escrow, Leases leases, Fleets fleets, FirmContracts contracts) {
@@ -39,6 +40,8 @@ public final class Defaulters {
         grid.onLoad(() -> grid.accounts.open().stream()
                 .filter(account -> account.closeOut != null)
                 .forEach(account -> accountIds.add(account.accountId)));
+        accountReports =
+                new AccountReports(grid, grid.clock, grid.customers, grid.accounts, grid.nodes, grid.contracts, escrow);
     }
 
     public void doWork() {
@@ -59,7 +62,7 @@ public final class Defaulters {
     private void advance(Account account) {
         if (account.closeOut == null) {
             grid.changed(account).closeOut = new CloseOut();
-            account.closeOut.counterparties.addAll(new AccountReports(grid, escrow).counterparties(account.accountId));
+            account.closeOut.counterparties.addAll(accountReports.counterparties(account.accountId));
             List.copyOf(account.leases).stream().filter(this::isReleased).forEach(leases::release);
         }
         escrow.fileClaims(account);

@@ -9,14 +9,23 @@ import java.util.TreeMap;
 import org.calx.grid.api.Hedging.ConversionState;
 import org.calx.grid.internal.money.PaymentCause;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Conversion;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.service.account.Holdings.BilledUsage;
 import org.calx.service.internal.facts.AccountFacts.DeferredGain;
 
 /** What an account was billed this month. The gain of converted futures is spread over the hours that they became. */
-public record MonthUsage(Grid grid) {
+public record MonthUsage(
+        Transactions transactions,
+        GridClock clock,
+        Settings settings,
+        Table<Lease> leases,
+        Table<Conversion> conversions) {
     private static final String CHARGES = """
             SELECT model, SUM(unit_s), SUM(micros), all_in_micros, kind FROM charge LEFT JOIN traded_lease USING (lease)
             WHERE account = ? AND booked_s >= ? GROUP BY model, all_in_micros, kind""";
@@ -34,7 +43,7 @@ public record MonthUsage(Grid grid) {
         return sums(accountId).entrySet().stream()
                 .map(sum -> new BilledUsage(
                         sum.getKey(),
-                        grid.settings.currency().name(),
+                        settings.currency().name(),
                         PaymentCause.hours(sum.getValue().unitS),
                         Amounts.decimal(sum.getValue().costMicros)))
                 .toList();
@@ -44,14 +53,15 @@ public record MonthUsage(Grid grid) {
     public List<DeferredGain> deferredGains(int accountId) {
         return sums(accountId).entrySet().stream()
                 .map(sum -> new DeferredGain(
-                        sum.getKey(), grid.settings.currency().name(), Amounts.decimal(sum.getValue().deferredMicros)))
+                        sum.getKey(), settings.currency().name(), Amounts.decimal(sum.getValue().deferredMicros)))
                 .toList();
     }
 
     private Map<String, Sum> sums(int accountId) {
-        YearMonth month = monthOf(grid.nowS());
+        YearMonth month = monthOf(clock.nowS());
         Map<String, Sum> sums = new TreeMap<>();
-        grid.sql()
+        transactions
+                .sql()
                 .query(
                         CHARGES,
                         row -> {
@@ -65,14 +75,14 @@ public record MonthUsage(Grid grid) {
                         accountId,
                         month.atDay(1).atStartOfDay().toEpochSecond(ZoneOffset.UTC))
                 .forEach(charges -> sums.merge(charges.getKey(), charges.getValue(), Sum::plus));
-        for (long id : grid.sql().query(CONVERSIONS, row -> row.getLong(1), accountId, accountId)) {
-            Conversion conversion = grid.conversions.find(id).orElseThrow();
+        for (long id : transactions.sql().query(CONVERSIONS, row -> row.getLong(1), accountId, accountId)) {
+            Conversion conversion = conversions.find(id).orElseThrow();
             if (conversion.state == ConversionState.DONE
                     && conversion.buyer == accountId
                     && conversion.buyerHedgeMicros != null
                     && month.equals(monthOf((conversion.startS + conversion.endS) / 2))) {
                 sums.merge(
-                        grid.leases.find(conversion.leaseId).orElseThrow().model,
+                        leases.find(conversion.leaseId).orElseThrow().model,
                         new Sum(0, 0, gainMicros(conversion)),
                         Sum::plus);
             }

@@ -25,7 +25,7 @@ import org.calx.service.internal.facts.MoneyFacts.PartKind;
 import org.calx.service.store.Transaction;
 
 /** What the Home and Activity pages show of an account's compute. */
-public record Overview(Grid grid) {
+public record Overview(Grid grid, MonthUsage monthUsage) {
     private static final long ENDING_SOON_S = Duration.ofDays(1).toSeconds();
 
     /** Needs a transaction. The leases that end first come first. */
@@ -45,7 +45,7 @@ public record Overview(Grid grid) {
                         .toList(),
                 List.of(),
                 List.of(),
-                new MonthUsage(grid).of(accountId),
+                monthUsage.of(accountId),
                 leases.stream()
                         .filter(lease -> lease.state == LeaseState.RUNNING && lease.endS - grid.nowS() <= ENDING_SOON_S)
                         .filter(lease -> lease.renewal == null || lease.renewal.problem != null)

@@ -8,12 +8,21 @@ import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 
 /** The terms of a firm contract, or of its draft, as both parties read them. */
-public record Confirmation(Grid grid, FirmContract contract, ContractValue value, ConfirmationWording words) {
+public record Confirmation(
+        Transactions transactions,
+        Settings settings,
+        Table<Cluster> clusters,
+        Commission commissionTerms,
+        FirmContract contract,
+        ContractValue value,
+        ConfirmationWording words) {
     private static final long DAY_S = 24 * Amounts.HOUR_S;
     private static final long MINUTE_S = 60;
     private static final long CURE_DAYS = FirmContract.CURE_S / DAY_S;
@@ -31,7 +40,7 @@ public record Confirmation(Grid grid, FirmContract contract, ContractValue value
     }
 
     private String machines() {
-        Cluster cluster = grid.cluster(contract.clusterId);
+        Cluster cluster = clusters.require(contract.clusterId);
         return format(
                 words.machines(),
                 contract.gpus,
@@ -45,7 +54,7 @@ public record Confirmation(Grid grid, FirmContract contract, ContractValue value
 
     private String price() {
         boolean isFixed = contract.pricing == ContractPricing.FIXED;
-        String currency = grid.settings.currency().name();
+        String currency = settings.currency().name();
         return format(
                 isFixed ? words.fixedPrice() : words.indexPrice(),
                 isFixed ? amount(contract.priceMicros) : basis(contract.priceMicros),
@@ -60,7 +69,7 @@ public record Confirmation(Grid grid, FirmContract contract, ContractValue value
 
     /** A draft has no number yet, and would be signed at today's rate. */
     private String commission() {
-        return (contract.id == 0 ? grid.commission : Commission.of(grid.sql(), contract.id))
+        return (contract.id == 0 ? commissionTerms : Commission.of(transactions.sql(), contract.id))
                 .quoted()
                 .map(percent ->
                         format(words.commission(), percent.stripTrailingZeros().toPlainString()))

@@ -1,20 +1,24 @@
 package org.calx.grid.internal.contracts;
 
 import org.calx.grid.internal.api.ContractApi.ContractSide;
+import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Party;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.service.ServiceRuntime;
 
 /** Stops a party's deadlines while the venue has restricted or frozen its account. */
-public record ContractDeadlines(Grid grid) {
+public record ContractDeadlines(
+        Transactions transactions, GridClock clock, ServiceRuntime runtime, Customers customers) {
     /** Moves them by the time since the last call. Call it before any of them is enforced. */
     public void postpone(FirmContract contract) {
         for (ContractSide side : ContractSide.values()) {
             Party party = contract.party(side);
             boolean isBuyer = side == ContractSide.BUYER;
             if (party.pausedS != 0) {
-                long elapsedS = grid.nowS() - party.pausedS;
-                grid.changed(contract);
+                long elapsedS = clock.nowS() - party.pausedS;
+                transactions.changed(contract);
                 party.callDueS = later(party.callDueS, elapsedS);
                 contract.paymentDueS = later(contract.paymentDueS, isBuyer ? elapsedS : 0);
                 contract.cureDueS = later(contract.cureDueS, isBuyer ? 0 : elapsedS);
@@ -22,8 +26,8 @@ public record ContractDeadlines(Grid grid) {
             }
             boolean hasDeadline = party.callDueS != 0 || (isBuyer ? contract.paymentDueS : contract.cureDueS) != 0;
             if (hasDeadline && isExcused(party.accountId)) {
-                grid.changed(contract);
-                party.pausedS = grid.nowS();
+                transactions.changed(contract);
+                party.pausedS = clock.nowS();
             }
         }
     }
@@ -34,8 +38,8 @@ public record ContractDeadlines(Grid grid) {
 
     /** An account that is in default at the exchange could not pay without the restriction either. */
     private boolean isExcused(int accountId) {
-        var venue = grid.runtime.venue();
-        return !grid.isActive(accountId)
+        var venue = runtime.venue();
+        return !customers.isActive(accountId)
                 && venue.accounts().find(accountId).filter(venue::isInDefault).isEmpty();
     }
 }

@@ -2,23 +2,24 @@ package org.calx.grid.internal.contracts;
 
 import java.util.stream.Stream;
 import org.calx.grid.internal.state.FirmContract;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** The leases that have a firm contract's hours. */
-public record ContractParts(Grid grid, FirmContract contract) {
+public record ContractParts(Transactions transactions, Table<Lease> leases, FirmContract contract) {
     /** Those that are not settled, including resold ones. */
     public Stream<Lease> open() {
         return Stream.concat(
                         Stream.of(contract.id),
-                        grid
+                        transactions
                                 .sql()
                                 .query(
                                         "SELECT lease FROM lease_part WHERE contract = ?",
                                         row -> row.getLong(1),
                                         contract.id)
                                 .stream())
-                .map(grid.leases::get)
+                .map(leases::get)
                 .filter(lease -> lease != null && lease.isOpen() && lease.origin != Lease.Origin.AUCTION);
     }
 }

@@ -2,15 +2,18 @@ package org.calx.grid.internal.contracts;
 
 import java.util.Map;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.internal.api.ContractApi;
 import org.calx.grid.internal.api.ContractApi.AccountRating;
 import org.calx.grid.internal.api.ContractApi.RateAccount;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
 import org.calx.model.Rating;
+import org.calx.service.ServiceRuntime;
 
 /** The share of the rent that an account deposits under a firm contract. */
-public record Deposits(Grid grid) {
+public record Deposits(
+        Transactions transactions, ServiceRuntime runtime, Customers customers, Table<Account> accounts) {
     private static final Map<Rating, Integer> PERCENT = Map.of(Rating.A, 10, Rating.B, 15, Rating.C, 20, Rating.D, 30);
 
     /** The share, by the account's rating. */
@@ -23,10 +26,9 @@ public record Deposits(Grid grid) {
      * rating alone says nothing about a stranger.
      */
     public Rating rating(int accountId) {
-        Account account = grid.accounts.get(accountId);
+        Account account = accounts.get(accountId);
         Rating given = account == null || account.rating == null ? Rating.D : account.rating;
-        Rating ofMargin = grid.runtime
-                .venue()
+        Rating ofMargin = runtime.venue()
                 .accounts()
                 .find(accountId)
                 .map(view -> view.risk().rating())
@@ -36,10 +38,10 @@ public record Deposits(Grid grid) {
 
     /** Stores the operator's rating. Signed contracts keep their deposits. */
     public AccountRating rate(RateAccount request) {
-        if (grid.runtime.venue().accounts().find(request.accountId()).isEmpty()) {
+        if (runtime.venue().accounts().find(request.accountId()).isEmpty()) {
             throw GridErrors.NOT_FOUND.because("there is no account " + request.accountId());
         }
-        grid.changed(grid.account(request.accountId())).rating = request.rating();
+        transactions.changed(customers.account(request.accountId())).rating = request.rating();
         return new AccountRating(request.accountId(), request.rating(), percent(request.accountId()));
     }
 }

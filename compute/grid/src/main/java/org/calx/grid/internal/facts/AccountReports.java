@@ -13,27 +13,37 @@ import java.util.stream.IntStream;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.CloseOut;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.EstateFacts.AccountReport;
 import org.calx.service.internal.facts.EstateFacts.BookedHours;
 import org.calx.service.internal.facts.EstateFacts.Owed;
 
 /** Reports accounts' booked hours and unpaid debts to the register of claims. */
-public record AccountReports(Grid grid, Escrow escrow) {
+public record AccountReports(
+        Transactions transactions,
+        GridClock clock,
+        Customers customers,
+        Table<Account> accounts,
+        Table<Node> nodes,
+        Table<FirmContract> contracts,
+        Escrow escrow) {
     /** The accounts that are asked for, and those that have failed to pay or to perform. */
     public List<AccountReport> of(List<Integer> asked) {
         Set<Integer> accountIds = new TreeSet<>(asked);
-        grid.accounts.open().stream()
+        accounts.open().stream()
                 .filter(account -> account.owedMicros > 0 || account.closeOut != null || brokeContract(account))
                 .forEach(account -> accountIds.add(account.accountId));
         Map<Integer, Map<Long, List<Placement>>> booked = new HashMap<>();
-        for (Node node : grid.nodes.open()) {
+        for (Node node : nodes.open()) {
             IntStream.of(node.accountId, node.payee())
                     .distinct()
                     .filter(accountIds::contains)
@@ -45,7 +55,7 @@ public record AccountReports(Grid grid, Escrow escrow) {
         }
         return accountIds.stream()
                 .map(id -> report(
-                        grid.account(id),
+                        customers.account(id),
                         booked.getOrDefault(id, Map.of()).values().stream()
                                 .map(placements -> hours(id, placements))
                                 .toList()))
@@ -53,7 +63,7 @@ public record AccountReports(Grid grid, Escrow escrow) {
     }
 
     private boolean brokeContract(Account account) {
-        return grid.nowS() < account.defaultedS + FirmContract.CURE_S;
+        return clock.nowS() < account.defaultedS + FirmContract.CURE_S;
     }
 
     private boolean isPromised(Placement placement) {
@@ -62,9 +72,7 @@ public record AccountReports(Grid grid, Escrow escrow) {
                 && lease.tier != Tier.SPOT
                 && lease.origin != Lease.Origin.JOB
                 && placement.toS > startS(placement)
-                && (lease.origin != Lease.Origin.AUCTION
-                        || lease.forward != null
-                        || grid.contracts.get(lease.id) != null);
+                && (lease.origin != Lease.Origin.AUCTION || lease.forward != null || contracts.get(lease.id) != null);
     }
 
     private static long startS(Placement placement) {
@@ -77,7 +85,7 @@ public record AccountReports(Grid grid, Escrow escrow) {
 
     private BookedHours hours(int accountId, List<Placement> placements) {
         Lease lease = placements.getFirst().lease;
-        FirmContract contract = grid.contracts.get(lease.contract());
+        FirmContract contract = contracts.get(lease.contract());
         return new BookedHours(
                 lease.contract(),
                 contract == null ? lease.holder() : contract.accountId,
@@ -101,7 +109,7 @@ public record AccountReports(Grid grid, Escrow escrow) {
     private AccountReport report(Account account, List<BookedHours> hours) {
         CloseOut closeOut = Objects.requireNonNullElseGet(account.closeOut, CloseOut::new);
         if (closeOut.isDone && !closeOut.isReported) {
-            grid.changed(account).closeOut.isReported = true;
+            transactions.changed(account).closeOut.isReported = true;
         }
         Map<Integer, Long> debts = new TreeMap<>(closeOut.debtsMicros);
         if (account.owedMicros > 0 && account.closeOut == null) {
@@ -127,7 +135,7 @@ public record AccountReports(Grid grid, Escrow escrow) {
     /** The other parties to an account's contracts, and its guarantors under them. */
     public Set<Integer> counterparties(int accountId) {
         Set<Integer> found = new TreeSet<>();
-        for (FirmContract contract : grid.contracts.open()) {
+        for (FirmContract contract : contracts.open()) {
             if (contract.accountId == accountId || contract.provider.accountId == accountId) {
                 found.add(contract.accountId == accountId ? contract.provider.accountId : contract.accountId);
                 found.addAll(contract.party(contract.sideOf(accountId))

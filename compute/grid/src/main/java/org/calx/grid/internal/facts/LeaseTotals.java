@@ -10,11 +10,14 @@ import java.util.function.LongBinaryOperator;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Document;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.LeaseMonths;
 import org.calx.service.internal.facts.LeaseMonths.LeaseMonth;
 import org.calx.table.internal.Accelerators;
@@ -25,22 +28,36 @@ public final class LeaseTotals {
     private static final long HISTORY_S = 4 * 366 * DAY_S;
     private static final List<String> NOT_GPUS = List.of(Lease.DISK_MODEL, Enrolment.CPU);
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final Settings settings;
+    private final Table<Lease> leases;
+    private final Table<FirmContract> contracts;
     private final Map<String, LeaseMonth> months = new TreeMap<>();
 
-    public LeaseTotals(Grid grid) {
-        this.grid = grid;
+    public LeaseTotals(
+            Transactions transactions,
+            GridClock clock,
+            Settings settings,
+            Table<Lease> leases,
+            Table<FirmContract> contracts) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.settings = settings;
+        this.leases = leases;
+        this.contracts = contracts;
     }
 
     public LeaseMonths of(int accountId) {
-        grid.sql()
+        transactions
+                .sql()
                 .query(
                         "SELECT model, MIN(from_s), SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?"
                                 + " GROUP BY model, from_s / " + DAY_S,
                         row -> add(row.getString(1), row.getLong(2), true, row.getLong(3), row.getLong(4), 0, 0),
                         accountId,
-                        grid.nowS() - HISTORY_S);
-        for (Lease lease : grid.leases.open()) {
+                        clock.nowS() - HISTORY_S);
+        for (Lease lease : leases.open()) {
             // Nodes that are only set aside have no rent.
             if (lease.isLive() && lease.origin != Lease.Origin.AUCTION && !isAtIndex(lease)) {
                 addAhead(
@@ -51,7 +68,7 @@ public final class LeaseTotals {
                         (fromS, toS) -> sign(lease, accountId) * lease.valueMicros(fromS, toS));
             }
         }
-        grid.contracts.open().stream()
+        contracts.open().stream()
                 .filter(contract -> contract.state == FirmContractState.ACTIVE)
                 .forEach(contract -> addInstalments(contract, sign(contract, accountId)));
         return new LeaseMonths(List.copyOf(months.values()));
@@ -59,7 +76,7 @@ public final class LeaseTotals {
 
     /** Its rent follows the month's mean, so it hedges nothing. */
     private boolean isAtIndex(Lease lease) {
-        FirmContract contract = grid.contracts.get(lease.contract());
+        FirmContract contract = contracts.get(lease.contract());
         return contract != null && contract.floatsFor(lease);
     }
 
@@ -86,7 +103,7 @@ public final class LeaseTotals {
 
     /** The buyer secures the unpaid months, and the provider all that are to come. Each is valued at its middle. */
     private void addSecured(FirmContract contract, FirmContract.Month month, int sign) {
-        long fromS = Math.max(month.startS, grid.nowS());
+        long fromS = Math.max(month.startS, clock.nowS());
         boolean isAtRisk = sign > 0 ? month.isUnpaid() : sign < 0 && month.cancelledBy == null;
         if (isAtRisk
                 && fromS < month.endS
@@ -107,7 +124,7 @@ public final class LeaseTotals {
 
     /** Splits what is left of a period at the months' ends. */
     private void addAhead(String model, int gpus, long startS, long endS, LongBinaryOperator rentMicros) {
-        long fromS = Math.max(startS, grid.nowS());
+        long fromS = Math.max(startS, clock.nowS());
         while (gpus != 0 && fromS < endS) {
             long toS = Math.min(endS, month(fromS).plusMonths(1).atDay(1).toEpochDay() * DAY_S);
             add(model, fromS, false, (toS - fromS) * gpus, rentMicros.applyAsLong(fromS, toS), 0, 0);
@@ -128,7 +145,7 @@ public final class LeaseTotals {
         }
         String model = Accelerators.builtIn().name(marketName);
         String month = month(atS).toString();
-        String currency = grid.settings.currency().name();
+        String currency = settings.currency().name();
         months.merge(
                 model + " " + month + " " + isBilled,
                 new LeaseMonth(model, month, currency, isBilled, gpuS, micros, securedGpuS, securedMicros),

@@ -8,17 +8,30 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.calx.grid.internal.leases.Rentals;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Relations;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.MeteredUse;
 import org.calx.service.internal.facts.MeteredUse.RegionUse;
 import org.calx.service.internal.facts.MeteredUse.RentDay;
 
 /** Sums metered GPU hours, for Hedge's comparison of index and rents and for the barometer. It needs an open transaction. */
-public record MeteredTotals(Grid grid) {
+public record MeteredTotals(
+        Transactions transactions,
+        GridClock clock,
+        Settings settings,
+        Relations relations,
+        Table<Cluster> clusters,
+        Table<Node> nodes,
+        Table<Lease> leases,
+        Rentals rentals) {
     private static final long DAY_S = Rentals.DAY_S;
     private static final long HISTORY_S = 90 * DAY_S;
 
@@ -40,7 +53,7 @@ public record MeteredTotals(Grid grid) {
     }
 
     private Stream<RentDay> billed(int accountId) {
-        return grid
+        return transactions
                 .sql()
                 .query(
                         """
@@ -48,15 +61,15 @@ public record MeteredTotals(Grid grid) {
                 FROM charge c JOIN rental r ON r.lease = c.lease
                 WHERE c.booked_s >= ? AND c.kind = 'USAGE' AND c.tier <> 'SPOT' AND r.length_s < ? AND ? IN (0, c.account, c.seller)
                 GROUP BY c.account, c.seller, c.cluster, c.model, c.from_s /""" + DAY_S,
-                        row -> grid.relations.areRelated(row.getInt(1), row.getInt(2))
+                        row -> relations.areRelated(row.getInt(1), row.getInt(2))
                                 ? Optional.<RentDay>empty()
                                 : Optional.of(day(
                                         row.getString(4),
-                                        grid.cluster(row.getLong(3)).region,
+                                        clusters.require(row.getLong(3)).region,
                                         row.getLong(5) / DAY_S,
                                         row.getLong(6),
                                         row.getLong(7))),
-                        grid.nowS() - HISTORY_S,
+                        clock.nowS() - HISTORY_S,
                         Rentals.MIN_MONTH_S,
                         accountId)
                 .stream()
@@ -64,40 +77,39 @@ public record MeteredTotals(Grid grid) {
     }
 
     private Stream<RentDay> unbilled(int accountId) {
-        return grid.leases.open().stream()
+        return leases.open().stream()
                 .filter(lease -> accountId == 0 || lease.accountId == accountId || lease.seller == accountId)
                 .filter(lease -> !Enrolment.CPU.equals(lease.model))
                 .flatMap(lease -> LongStream.rangeClosed(
-                                lease.settledS / DAY_S, Math.min(lease.endS, grid.nowS()) / DAY_S)
+                                lease.settledS / DAY_S, Math.min(lease.endS, clock.nowS()) / DAY_S)
                         .boxed()
-                        .flatMap(day -> new Rentals(grid)
-                                        .metered(lease, Math.max(lease.settledS, day * DAY_S), (day + 1) * DAY_S)
-                                        .filter(rental -> Set.of(Rentals.ON_DEMAND, Rentals.FORWARD)
-                                                .contains(rental.term()))
-                                        .map(rental -> day(
-                                                rental.model(),
-                                                rental.region(),
-                                                day,
-                                                rental.gpuSeconds(),
-                                                Amounts.valueMicros(rental.priceMicros(), 1, rental.gpuSeconds())))
-                                        .stream()));
+                        .flatMap(day -> rentals
+                                .metered(lease, Math.max(lease.settledS, day * DAY_S), (day + 1) * DAY_S)
+                                .filter(rental -> Set.of(Rentals.ON_DEMAND, Rentals.FORWARD)
+                                        .contains(rental.term()))
+                                .map(rental -> day(
+                                        rental.model(),
+                                        rental.region(),
+                                        day,
+                                        rental.gpuSeconds(),
+                                        Amounts.valueMicros(rental.priceMicros(), 1, rental.gpuSeconds())))
+                                .stream()));
     }
 
     private RentDay day(String model, String region, long day, long gpuS, long micros) {
-        return new RentDay(model, region, grid.settings.currency().name(), Math.toIntExact(day), gpuS, micros);
+        return new RentDay(model, region, settings.currency().name(), Math.toIntExact(day), gpuS, micros);
     }
 
     private List<RegionUse> regions() {
         Map<String, RegionUse> regions = new TreeMap<>();
-        grid.nodes.open().stream().forEach(node -> add(regions, node.spec.model(), node.cluster, 0, node.spec.units()));
-        long toS = grid.nowS();
-        new Rentals(grid)
-                .runningIds(toS - DAY_S, toS)
-                .flatMap(id -> grid.leases.find(id).stream())
+        nodes.open().stream().forEach(node -> add(regions, node.spec.model(), node.cluster, 0, node.spec.units()));
+        long toS = clock.nowS();
+        rentals.runningIds(toS - DAY_S, toS)
+                .flatMap(id -> leases.find(id).stream())
                 .forEach(lease -> lease.placements.forEach(placement -> add(
                         regions,
                         lease.model,
-                        grid.cluster(placement.clusterId),
+                        clusters.require(placement.clusterId),
                         placement.usage.sum(toS - DAY_S, toS),
                         0)));
         return List.copyOf(regions.values());

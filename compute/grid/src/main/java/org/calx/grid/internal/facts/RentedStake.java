@@ -1,27 +1,26 @@
 package org.calx.grid.internal.facts;
 
-import org.calx.grid.internal.api.ContractApi;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
+import org.calx.grid.internal.state.Curves;
 import org.calx.grid.internal.state.FirmContract;
-import org.calx.grid.internal.state.ModelCurve;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.MoneyAtStake;
 
 /** Counts the coming hours whose rent, security or damages follow a product's price. */
-public record RentedStake(Grid grid) {
+public record RentedStake(GridClock clock, Curves curves, Table<Lease> leases, Table<FirmContract> contracts) {
     /** Those of firm contracts and firm leases. */
     public MoneyAtStake total() {
         MoneyAtStake.Sum sum = new MoneyAtStake.Sum();
-        for (FirmContract contract : grid.contracts.open()) {
+        for (FirmContract contract : contracts.open()) {
             contract.months.stream()
                     .filter(month -> month.cancelledBy == null && contract.state != FirmContractState.PENDING)
                     .forEach(month -> add(sum, contract.model, contract.gpus, month.startS, month.endS));
         }
-        for (Lease lease : grid.leases.open()) {
+        for (Lease lease : leases.open()) {
             if (lease.isLive()
-                    && grid.leases
-                            .find(lease.contract())
+                    && leases.find(lease.contract())
                             .filter(first -> !first.agreedCurveMicros.isEmpty())
                             .isPresent()) {
                 add(sum, lease.model, lease.units, lease.startS, lease.endS);
@@ -31,7 +30,7 @@ public record RentedStake(Grid grid) {
     }
 
     private void add(MoneyAtStake.Sum sum, String model, long gpus, long fromS, long toS) {
-        ModelCurve.product(grid, model)
-                .ifPresent(product -> sum.addHours(product.spec.productId(), gpus, Math.max(grid.nowS(), fromS), toS));
+        curves.product(model)
+                .ifPresent(product -> sum.addHours(product.spec.productId(), gpus, Math.max(clock.nowS(), fromS), toS));
     }
 }

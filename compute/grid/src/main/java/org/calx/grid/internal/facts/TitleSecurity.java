@@ -7,14 +7,16 @@ import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.ContractStatement;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.state.FirmContract;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.facts.ComputeFacts.ContractParties;
 import org.calx.service.internal.facts.ComputeFacts.PledgedTitles;
 import org.calx.service.internal.facts.ComputeFacts.TitleClaim;
 import org.calx.service.method.ApiJson;
 
 /** Titles as a firm contract's security. The finance service keeps and sells them; this one counts them, and says what they owe. */
-public record TitleSecurity(Grid grid) {
+public record TitleSecurity(Transactions transactions, ServiceRuntime runtime, Table<FirmContract> contracts) {
     /** Vouches for the parties of a contract that titles can secure. */
     public ContractStatement statement(FirmContract contract, int accountId) {
         if (contract.state != FirmContractState.ACTIVE || !contract.hasUnpaidMonths()) {
@@ -22,7 +24,7 @@ public record TitleSecurity(Grid grid) {
         }
         int otherId = accountId == contract.accountId ? contract.provider.accountId : contract.accountId;
         String text = ApiJson.MAPPER.writeValueAsString(new ContractParties(contract.id, accountId, otherId));
-        return new ContractStatement(text, grid.runtime.attest(ContractParties.KIND, text));
+        return new ContractStatement(text, runtime.attest(ContractParties.KIND, text));
     }
 
     /** Counts the titles that can still be needed, and returns the final claims on the others. */
@@ -31,7 +33,7 @@ public record TitleSecurity(Grid grid) {
     }
 
     private Optional<TitleClaim> sync(PledgedTitles pledge) {
-        FirmContract contract = grid.contracts.find(pledge.contract()).orElse(null);
+        FirmContract contract = contracts.find(pledge.contract()).orElse(null);
         if (contract == null) {
             // A restore has lost it.
             return Optional.of(new TitleClaim(pledge.loan(), 0));
@@ -43,7 +45,7 @@ public record TitleSecurity(Grid grid) {
             return Optional.of(new TitleClaim(pledge.loan(), titles.claimedMicros));
         }
         if (titles.agreedMicros != pledge.agreedMicros() || titles.workingMicros != pledge.workingMicros()) {
-            grid.changed(contract);
+            transactions.changed(contract);
             titles.agreedMicros = pledge.agreedMicros();
             titles.workingMicros = pledge.workingMicros();
             party.titles.put(pledge.loan(), titles);

@@ -4,11 +4,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.grid.internal.state.Bookings;
 import org.calx.grid.internal.state.Draw;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Digests;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.ComputeFacts.Condition;
 import org.calx.service.internal.facts.ComputeFacts.Machine;
 import org.calx.service.internal.facts.ComputeFacts.MachineList;
@@ -19,14 +22,14 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.method.ServiceApi;
 
 /** The finance service's call: it learns the state of the machines, and names the owners of those whose titles have changed hands. */
-public record TitleSync(Grid grid) {
+public record TitleSync(Transactions transactions, GridClock clock, Bookings bookings, Table<Node> nodes) {
     public void declare(ServiceApi api) {
-        SharedFacts.MACHINES.serve(api, query -> grid.transact(() -> answer(query)));
+        SharedFacts.MACHINES.serve(api, query -> transactions.transact(() -> answer(query)));
     }
 
     private MachineList answer(MachineQuery question) {
         question.owners().ifPresent(this::setOwners);
-        List<Machine> machines = grid.nodes.open().stream()
+        List<Machine> machines = nodes.open().stream()
                 .filter(node -> !node.spec.uuids().isEmpty())
                 .map(this::machine)
                 .toList();
@@ -35,7 +38,7 @@ public record TitleSync(Grid grid) {
     }
 
     private Machine machine(Node node) {
-        Condition graded = node.gradeExpiresS() > grid.realS() && !node.proofs.hasLapsed(grid.realS())
+        Condition graded = node.gradeExpiresS() > clock.realS() && !node.proofs.hasLapsed(clock.realS())
                 ? Condition.WORKING
                 : Condition.UNGRADED;
         return new Machine(
@@ -48,16 +51,16 @@ public record TitleSync(Grid grid) {
                 node.spec.grade().measuredS() + node.gradeShiftS,
                 node.gradeExpiresS(),
                 node.spec.uuids(),
-                Optional.of(node.proofs.attested(grid.realS())));
+                Optional.of(node.proofs.attested(clock.realS())));
     }
 
     private void setOwners(List<NodeOwner> owners) {
         Map<Long, NodeOwner> byNode = new HashMap<>();
         owners.forEach(owner -> byNode.put(owner.nodeId(), owner));
-        for (Node node : List.copyOf(grid.nodes.open())) {
+        for (Node node : List.copyOf(nodes.open())) {
             NodeOwner owner = byNode.getOrDefault(node.id, new NodeOwner(node.id, 0, false));
             if (node.ownerId != owner.account() || node.mixedOwners != owner.mixed()) {
-                grid.changed(node).ownerId = owner.account();
+                transactions.changed(node).ownerId = owner.account();
                 node.mixedOwners = owner.mixed();
                 node.reclaimed = false;
                 List.copyOf(node.bookings).forEach(this::redirect);
@@ -67,15 +70,15 @@ public record TitleSync(Grid grid) {
 
     /** A lease keeps its node and price. Its time until now stays the former owner's. */
     private void redirect(Placement old) {
-        long fromS = Math.max(grid.nowS(), old.fromS);
+        long fromS = Math.max(clock.nowS(), old.fromS);
         if (old.payee != old.node.payee() && fromS < old.toS) {
             Placement rest = Placement.on(old.node, old.units, fromS, old.toS);
             rest.costMicros = old.costMicros;
             rest.draws = Draw.after(old.draws, fromS);
             old.draws = Draw.before(old.draws, fromS);
-            old.cut(fromS, grid.nowS());
-            grid.changed(old.lease).placements.add(rest);
-            grid.book(old.lease, rest);
+            old.cut(fromS, clock.nowS());
+            transactions.changed(old.lease).placements.add(rest);
+            bookings.book(old.lease, rest);
         }
     }
 }

@@ -7,16 +7,17 @@ import java.util.concurrent.TimeUnit;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.internal.api.HedgeRequestApi.HedgeRequestView;
 import org.calx.grid.internal.api.HedgeRequestApi.RequestedMonth;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.HedgeRequest;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.model.InstrumentKind;
 import org.calx.model.Side;
+import org.calx.service.ServiceRuntime;
 import org.calx.view.InstrumentView;
 import org.calx.view.PositionView;
 
 /** Reads a hedge request's answers from the order books, and its progress from its owner's positions. */
-public record HedgeRequestViews(Grid grid) {
+public record HedgeRequestViews(GridClock clock, ServiceRuntime runtime) {
     public HedgeRequestView view(HedgeRequest request) {
         return new HedgeRequestView(
                 request.id,
@@ -67,19 +68,17 @@ public record HedgeRequestViews(Grid grid) {
 
     /** Empty unless the symbol is a cash-settled month future on compute that has not expired. */
     Optional<InstrumentView> future(String symbol) {
-        return grid.runtime
-                .venue()
+        return runtime.venue()
                 .listings()
                 .bySymbol(symbol)
                 .filter(future -> future.spec.kind() == InstrumentKind.MONTH_FUTURE
-                        && grid.runtime.underlyings().isLeased(future.product.spec)
+                        && runtime.underlyings().isLeased(future.product.spec)
                         && future.deliveryTerms() == null
                         && !future.isExpired());
     }
 
     long positionLots(int accountId, InstrumentView future) {
-        return grid.runtime
-                .venue()
+        return runtime.venue()
                 .accounts()
                 .find(accountId)
                 .map(account -> account.position(future))
@@ -89,11 +88,9 @@ public record HedgeRequestViews(Grid grid) {
 
     /** The venue's time, which differs from that of leases in a store of an early release. */
     public long nowS() {
-        return grid.followsVenueClock()
-                ? grid.nowS()
-                : TimeUnit.NANOSECONDS.toSeconds(grid.runtime
-                        .venue()
-                        .venue()
-                        .venueTimeNs(grid.runtime.venue().estimatedLogNs()));
+        return clock.followsVenueClock()
+                ? clock.nowS()
+                : TimeUnit.NANOSECONDS.toSeconds(
+                        runtime.venue().venue().venueTimeNs(runtime.venue().estimatedLogNs()));
     }
 }

@@ -12,11 +12,16 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.api.HedgeRequestApi.HedgeRequestState;
 import org.calx.grid.internal.api.HedgeRequestApi.RequestHedge;
 import org.calx.grid.internal.api.HedgeRequestApi.WantedMonth;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.HedgeRequest;
+import org.calx.grid.internal.state.Notifier;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
@@ -32,12 +37,31 @@ public final class HedgeRequests {
     private static final int VALUE_PER_EQUITY = 10;
 
     public final HedgeRequestViews views;
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final ServiceRuntime runtime;
+    private final Customers customers;
+    private final Notifier notifier;
+    private final Table<Cluster> clusters;
+    private final Table<HedgeRequest> hedgeRequests;
     private final Map<String, Long> announcedRealS = new HashMap<>();
 
-    public HedgeRequests(Grid grid) {
-        this.grid = grid;
-        views = new HedgeRequestViews(grid);
+    public HedgeRequests(
+            Transactions transactions,
+            GridClock clock,
+            ServiceRuntime runtime,
+            Customers customers,
+            Notifier notifier,
+            Table<Cluster> clusters,
+            Table<HedgeRequest> hedgeRequests) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.runtime = runtime;
+        this.customers = customers;
+        this.notifier = notifier;
+        this.clusters = clusters;
+        this.hedgeRequests = hedgeRequests;
+        views = new HedgeRequestViews(clock, runtime);
     }
 
     /** Stores a new request, within a transaction. */
@@ -73,11 +97,11 @@ public final class HedgeRequests {
                     Math.multiplyExact(future.valuationMicros(), (long) wanted.lots() * future.spec.unitsPerLot())
                             / VALUE_PER_EQUITY;
         }
-        request.createdRealS = grid.realS();
+        request.createdRealS = clock.realS();
         request.expiresS = views.nowS() + asked.hours() * Amounts.HOUR_S;
         request.knownOfferedLots = views.offeredLots(request);
         checkLimits(request);
-        return grid.hedgeRequests.add(request);
+        return hedgeRequests.add(request);
     }
 
     private InstrumentView future(WantedMonth wanted) {
@@ -87,7 +111,7 @@ public final class HedgeRequests {
     }
 
     private void checkLimits(HedgeRequest request) {
-        if (grid.hedgeRequests.open().stream()
+        if (hedgeRequests.open().stream()
                 .anyMatch(other -> other.accountId == request.accountId && other.product.equals(request.product))) {
             throw GridErrors.LIMIT_REACHED.because(
                     "you have an open request for " + request.product + "; cancel it first");
@@ -108,13 +132,12 @@ public final class HedgeRequests {
 
     /** An account's requests, newest first, within a transaction. */
     public List<HedgeRequest> latest(int accountId, int count) {
-        return grid.hedgeRequests.ofOwner(accountId, new Paging(count, Optional.empty()));
+        return hedgeRequests.ofOwner(accountId, new Paging(count, Optional.empty()));
     }
 
     private boolean isFunded(HedgeRequest request) {
-        return grid.mayTrade(request.accountId)
-                && grid.runtime
-                        .venue()
+        return customers.mayTrade(request.accountId)
+                && runtime.venue()
                         .accounts()
                         .find(request.accountId)
                         .filter(account -> account.coverMicros(request.currency) >= request.equityMicros)
@@ -124,7 +147,7 @@ public final class HedgeRequests {
     /** Ends a request unless it has ended, within a transaction. */
     public HedgeRequest end(HedgeRequest request, HedgeRequestState state) {
         if (request.isOpen()) {
-            grid.changed(request).months = request.months.stream()
+            transactions.changed(request).months = request.months.stream()
                     .map(month -> new HedgeRequest.Month(
                             month.symbol(),
                             month.lots(),
@@ -138,12 +161,12 @@ public final class HedgeRequests {
 
     /** Ends the requests that are over, and sends the notifications that are due. */
     public void doWork() {
-        for (HedgeRequest request : List.copyOf(grid.hedgeRequests.open())) {
+        for (HedgeRequest request : List.copyOf(hedgeRequests.open())) {
             HedgeRequestState state = currentState(request);
             if (state == HedgeRequestState.OPEN) {
                 followAnswers(request);
             } else {
-                grid.transact(() -> {
+                transactions.transact(() -> {
                     if (state != HedgeRequestState.FILLED) {
                         send(request.accountId, request, state.name());
                     }
@@ -151,9 +174,9 @@ public final class HedgeRequests {
                 });
             }
         }
-        grid.hedgeRequests.open().stream()
+        hedgeRequests.open().stream()
                 .filter(request -> !request.isAnnounced
-                        && grid.realS() >= announcedRealS.getOrDefault(request.product, 0L) + NOTICE_INTERVAL_S)
+                        && clock.realS() >= announcedRealS.getOrDefault(request.product, 0L) + NOTICE_INTERVAL_S)
                 .collect(Collectors.groupingBy(request -> request.product))
                 .values()
                 .forEach(this::announce);
@@ -173,12 +196,12 @@ public final class HedgeRequests {
 
     private void followAnswers(HedgeRequest request) {
         long offeredLots = views.offeredLots(request);
-        boolean isNews = offeredLots > request.knownOfferedLots && grid.realS() >= request.quietUntilRealS;
+        boolean isNews = offeredLots > request.knownOfferedLots && clock.realS() >= request.quietUntilRealS;
         if (isNews || offeredLots < request.knownOfferedLots) {
-            grid.transact(() -> {
-                grid.changed(request).knownOfferedLots = offeredLots;
+            transactions.transact(() -> {
+                transactions.changed(request).knownOfferedLots = offeredLots;
                 if (isNews) {
-                    request.quietUntilRealS = grid.realS() + ANSWER_NOTICE_INTERVAL_S;
+                    request.quietUntilRealS = clock.realS() + ANSWER_NOTICE_INTERVAL_S;
                     send(request.accountId, request, "answered");
                 }
                 return null;
@@ -188,7 +211,7 @@ public final class HedgeRequests {
 
     /** One notification stands for all new requests of a product, so more accounts neither flood providers nor crowd a request out. */
     private void announce(List<HedgeRequest> requests) {
-        List<Integer> providers = grid.clusters.open().stream()
+        List<Integer> providers = clusters.open().stream()
                 .map(cluster -> cluster.accountId)
                 .distinct()
                 .filter(provider -> requests.stream().anyMatch(request -> request.accountId != provider))
@@ -196,19 +219,17 @@ public final class HedgeRequests {
         if (providers.isEmpty()) {
             return;
         }
-        grid.transact(() -> {
-            requests.forEach(request -> grid.changed(request).isAnnounced = true);
+        transactions.transact(() -> {
+            requests.forEach(request -> transactions.changed(request).isAnnounced = true);
             providers.forEach(provider -> send(provider, requests.getFirst(), "new"));
             return null;
         });
-        announcedRealS.put(requests.getFirst().product, grid.realS());
+        announcedRealS.put(requests.getFirst().product, clock.realS());
     }
 
     private void send(int accountId, HedgeRequest request, String state) {
-        String name = "hedge request " + request.id + " " + state + " " + accountId + " " + grid.realS();
-        Notices.add(
-                grid.runtime,
-                grid.sql(),
+        String name = "hedge request " + request.id + " " + state + " " + accountId + " " + clock.realS();
+        notifier.add(
                 accountId,
                 name,
                 Notice.of(Notice.Topic.HEDGE_REQUEST).about(request.product).inState(state));

@@ -4,8 +4,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.LostNote;
 
@@ -13,7 +15,7 @@ import org.calx.service.internal.recovery.LostNote;
  * Finds the rent that investors have collected under sales which the store has lost. Unless the finance service reports such a sale
  * again, that rent belongs to the provider. Needs a transaction.
  */
-public record LostRentSales(Grid grid) {
+public record LostRentSales(Transactions transactions, ServiceRuntime runtime, Table<Account> accounts) {
     /** Seller, sale, investor, amount, and who would have been paid without the sale. */
     private static final String NOTE = "sold_rent";
 
@@ -21,7 +23,7 @@ public record LostRentSales(Grid grid) {
 
     /** Logs that an investor is paid in a payee's place. */
     public void note(int sellerId, long saleId, int investorId, long micros, int payeeId) {
-        grid.runtime.recovery().note(grid.sql(), NOTE, sellerId, saleId, investorId, micros, payeeId);
+        runtime.recovery().note(transactions.sql(), NOTE, sellerId, saleId, investorId, micros, payeeId);
     }
 
     /** Turns each payment for a sale that the store lacks into one to the provider. */
@@ -39,7 +41,7 @@ public record LostRentSales(Grid grid) {
     }
 
     private boolean isLost(int sellerId, long saleId) {
-        Account seller = grid.accounts.get(sellerId);
+        Account seller = accounts.get(sellerId);
         return seller == null || !seller.soldRents.containsKey(saleId);
     }
 }

@@ -1,13 +1,14 @@
 package org.calx.grid.internal.lost;
 
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Node;
+import org.calx.service.ServiceRuntime;
 
 /** During an outage, and until agents have had time to reconnect, a missing report proves nothing. */
-public record Reconnects(Grid grid) {
+public record Reconnects(GridClock clock, ServiceRuntime runtime) {
     private static final long RECONNECT_S = 120;
 
     /** Whether a cluster is silent although it could have reported. */
@@ -22,13 +23,13 @@ public record Reconnects(Grid grid) {
 
     /** Whether a running job has used up its time limit, and its agent could have reported an earlier end. */
     public boolean isPastTimeLimit(Job job) {
-        return job.timeLimitS > 0 && grid.nowS() - job.startedS >= job.timeLimitS && !areAwaited();
+        return job.timeLimitS > 0 && clock.nowS() - job.startedS >= job.timeLimitS && !areAwaited();
     }
 
     /** Whether an outage lasts, or has only just ended. */
     public boolean areAwaited() {
-        long nowS = grid.realS();
-        return grid.runtime.gaps().outages().real().outages().stream()
+        long nowS = clock.realS();
+        return runtime.gaps().outages().real().outages().stream()
                 .anyMatch(outage -> outage.fromS() <= nowS && nowS < outage.toS() + RECONNECT_S);
     }
 }

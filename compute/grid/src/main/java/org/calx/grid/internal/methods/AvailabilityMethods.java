@@ -87,7 +87,15 @@ final class AvailabilityMethods {
         this.service = service;
         this.methods = methods;
         listings = new Listings(service.grid);
-        downtimes = new Downtimes(service.grid, new Settlement(service.grid, service.escrow, service.bills));
+        downtimes = new Downtimes(
+                service.grid,
+                service.grid.clock,
+                service.grid.settings,
+                service.grid.notifier,
+                service.grid.leaseStates,
+                service.grid.leases,
+                service.grid.instances,
+                new Settlement(service.grid, service.escrow, service.bills));
     }
 
     void declare() {

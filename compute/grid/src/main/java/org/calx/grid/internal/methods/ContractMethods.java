@@ -97,12 +97,16 @@ final class ContractMethods {
     private final Tenders tenders;
     private final ContractViews views;
     private final ServiceMethods<Grid> methods;
+    private final TitleSecurity titleSecurity;
+    private final Deposits deposits;
 
     ContractMethods(Tenders tenders, ServiceMethods<Grid> methods) {
         this.tenders = tenders;
         this.methods = methods;
         grid = tenders.grid();
         views = new ContractViews(grid, tenders);
+        titleSecurity = new TitleSecurity(grid, grid.runtime, grid.contracts);
+        deposits = new Deposits(grid, grid.runtime, grid.customers, grid.accounts);
     }
 
     void declare() {
@@ -290,7 +294,7 @@ final class ContractMethods {
                                 ID,
                                 new ContractStatement("{}", "c2ln"))
                         .errors(NOT_FOUND, WRONG_STATE),
-                (caller, id) -> new TitleSecurity(grid).statement(ofParty(caller.accountId(), id), caller.accountId()));
+                (caller, id) -> titleSecurity.statement(ofParty(caller.accountId(), id), caller.accountId()));
         methods.stored(
                 command(
                                 "rate_account",
@@ -299,7 +303,7 @@ final class ContractMethods {
                                 new RateAccount(12, Rating.A),
                                 new AccountRating(12, Rating.A, 10))
                         .errors(NOT_FOUND),
-                (_, request) -> new Deposits(grid).rate(request));
+                (_, request) -> deposits.rate(request));
     }
 
     private ContractGuarantee guarantee(int accountId, FirmContractId id) {

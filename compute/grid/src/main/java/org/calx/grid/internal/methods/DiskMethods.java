@@ -164,7 +164,7 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private void folders() {
-        SavedFolders folders = new SavedFolders(service.grid);
+        SavedFolders folders = service.savedFolders;
         methods.stored(
                 list(
                         "get_saved_folders",

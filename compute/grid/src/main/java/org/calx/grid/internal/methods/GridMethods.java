@@ -58,7 +58,7 @@ public final class GridMethods {
                 .declare();
         new BookMethods(service, methods).declare(api);
         new ConversionMethods(service, methods).declare();
-        new HedgeRequestMethods(service.grid, service.hedgeRequests, methods).declare();
+        new HedgeRequestMethods(service.grid.hedgeRequests, service.hedgeRequests, methods).declare();
         new ContractMethods(service.tenders, methods).declare();
         new BudgetMethods(service.grid, service.bills, methods).declare(api);
         new ChartMethods(service, methods).declare();
@@ -73,7 +73,7 @@ public final class GridMethods {
                         service.unclaimedDesk)
                 .declare(api);
         new LeaseSync(service, methods).declare(api);
-        new TitleSync(service.grid).declare(api);
+        new TitleSync(service.grid, service.grid.clock, service.grid.bookings, service.grid.nodes).declare(api);
         SealedSecrets.declare(api, service.grid, service.tasks.secrets());
         shareFacts(service, api, config);
         allowWhileRestricted(api);
@@ -136,8 +136,22 @@ public final class GridMethods {
         SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
         SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
-        SharedFacts.RENTED_STAKE.serve(api, _ -> grid.transact(() -> new RentedStake(grid).total()));
-        SharedFacts.METERED_USE.serve(api, query -> grid.transact(() -> new MeteredTotals(grid).of(query.accountId())));
+        SharedFacts.RENTED_STAKE.serve(
+                api,
+                _ -> grid.transact(
+                        () -> new RentedStake(grid.clock, grid.curves, grid.leases, grid.contracts).total()));
+        SharedFacts.METERED_USE.serve(
+                api,
+                query -> grid.transact(() -> new MeteredTotals(
+                                grid,
+                                grid.clock,
+                                grid.settings,
+                                grid.relations,
+                                grid.clusters,
+                                grid.nodes,
+                                grid.leases,
+                                new Rentals(grid))
+                        .of(query.accountId())));
         SharedFacts.CAPACITY.serve(
                 api,
                 _ -> service.transact(

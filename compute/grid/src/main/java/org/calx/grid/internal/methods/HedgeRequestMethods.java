@@ -27,11 +27,12 @@ import org.calx.grid.internal.hedging.HedgeRequests;
 import org.calx.grid.internal.state.HedgeRequest;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
 import org.calx.service.ServiceMethods;
 import org.calx.service.method.NoParams;
 
 /** The methods with which a hedger asks for prices that the order books lack. */
-record HedgeRequestMethods(Grid grid, HedgeRequests requests, ServiceMethods<Grid> methods) {
+record HedgeRequestMethods(Table<HedgeRequest> hedgeRequests, HedgeRequests requests, ServiceMethods<Grid> methods) {
     /** More than an account can make while its oldest request is open. */
     private static final int MAX_LISTED = 200;
 
@@ -62,15 +63,14 @@ record HedgeRequestMethods(Grid grid, HedgeRequests requests, ServiceMethods<Gri
                                         HOURS),
                                 VIEW)
                         .errors(WRONG_STATE, LIMIT_REACHED),
-                (caller, asked) -> requests.views.view(grid.hedgeRequests
+                (caller, asked) -> requests.views.view(hedgeRequests
                         .ofRequest(caller.accountId(), asked.requestId())
                         .orElseGet(() -> requests.open(caller.accountId(), asked))));
         methods.stored(
                 command("cancel_hedge_request", TRADE, "Cancels a hedge request.", new HedgeRequestId(3), VIEW)
                         .errors(NOT_FOUND),
                 (caller, id) -> requests.views.view(requests.end(
-                        grid.hedgeRequests.owned(caller.accountId(), id.hedgeRequestId()),
-                        HedgeRequestState.CANCELLED)));
+                        hedgeRequests.owned(caller.accountId(), id.hedgeRequestId()), HedgeRequestState.CANCELLED)));
         methods.inMemory(
                 query(
                         "get_hedge_requests",
@@ -78,7 +78,7 @@ record HedgeRequestMethods(Grid grid, HedgeRequests requests, ServiceMethods<Gri
                         "Lists the 200 largest open hedge requests. Answer one with limit orders on the other side.",
                         new NoParams(),
                         LIST),
-                (_, _) -> listOf(grid.hedgeRequests.open().stream()
+                (_, _) -> listOf(hedgeRequests.open().stream()
                         .sorted(Comparator.comparingLong(request -> -request.equityMicros))
                         .limit(MAX_LISTED)
                         .toList()));

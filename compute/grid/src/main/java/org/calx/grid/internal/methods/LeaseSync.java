@@ -52,26 +52,45 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                         && account.closeOut.isDone);
         SharedFacts.CONTRACT_DEPOSIT.serve(
                 api,
-                query -> service.grid.transact(
-                        () -> new SharedFacts.ContractDeposit(new Deposits(service.grid).percent(query.accountId()))));
+                query -> service.grid.transact(() -> new SharedFacts.ContractDeposit(
+                        new Deposits(service.grid, service.grid.runtime, service.grid.customers, service.grid.accounts)
+                                .percent(query.accountId()))));
         SharedFacts.LEASE_MONTHS.serve(
-                api, query -> service.grid.transact(() -> new LeaseTotals(service.grid).of(query.accountId())));
+                api,
+                query -> service.grid.transact(() -> new LeaseTotals(
+                                service.grid,
+                                service.grid.clock,
+                                service.grid.settings,
+                                service.grid.leases,
+                                service.grid.contracts)
+                        .of(query.accountId())));
         SharedFacts.LEASE_REVENUE.serve(
                 api,
-                query -> service.grid.transact(() -> new Revenues(
-                        query.leases().stream()
-                                .flatMap(id -> facts.contract(id).stream())
-                                .map(LeaseSync::revenue)
-                                .toList(),
-                        query.meters().stream()
-                                .flatMap(meter -> hours(facts, meter).stream())
-                                .toList(),
-                        query.titles().map(new TitleSecurity(service.grid)::sync),
-                        new RentSecurity(service.grid, service.escrow).sync(query),
-                        query.estates()
-                                .map(asked -> new EstateReport(
-                                        facts.sync(asked.sales()),
-                                        new AccountReports(service.grid, service.escrow).of(asked.accounts()))))));
+                query ->
+                        service.grid.transact(() -> new Revenues(
+                                query.leases().stream()
+                                        .flatMap(id -> facts.contract(id).stream())
+                                        .map(LeaseSync::revenue)
+                                        .toList(),
+                                query.meters().stream()
+                                        .flatMap(meter -> hours(facts, meter).stream())
+                                        .toList(),
+                                query.titles()
+                                        .map(new TitleSecurity(
+                                                service.grid, service.grid.runtime, service.grid.contracts)::sync),
+                                new RentSecurity(service.grid, service.escrow).sync(query),
+                                query.estates()
+                                        .map(asked -> new EstateReport(
+                                                facts.sync(asked.sales()),
+                                                new AccountReports(
+                                                                service.grid,
+                                                                service.grid.clock,
+                                                                service.grid.customers,
+                                                                service.grid.accounts,
+                                                                service.grid.nodes,
+                                                                service.grid.contracts,
+                                                                service.escrow)
+                                                        .of(asked.accounts()))))));
     }
 
     private static Optional<BilledHours> hours(LeaseFacts facts, HoursQuery of) {

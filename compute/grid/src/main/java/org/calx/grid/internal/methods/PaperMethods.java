@@ -133,12 +133,12 @@ public record PaperMethods(GridService service, ServiceMethods<Grid> methods, Ac
     }
 
     private <T> T atDesk(Function<PaperDesk, T> work) {
-        return service.transact(grid -> work.apply(RentTax.desk(grid)));
+        return service.transact(grid -> work.apply(RentTax.desk(grid, grid.clock, grid.taxRules)));
     }
 
     private List<Paper> issue(Grid grid, Caller caller, PaperRequest asked) {
         int accountId = caller.accountId();
-        return RentTax.desk(grid)
+        return RentTax.desk(grid, grid.clock, grid.taxRules)
                 .issueMonth(
                         accountId,
                         asked.invoice(),

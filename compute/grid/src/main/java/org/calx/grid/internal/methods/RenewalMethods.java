@@ -30,7 +30,6 @@ import org.calx.grid.api.internal.AcceptPrice;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.job.JobSpec;
@@ -95,7 +94,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                         new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
                                         + service.services.allowanceMicros(caller.accountId())
                                         + service.conversions.allowanceMicros(caller.accountId())
-                                        + ContractValue.allowanceMicros(service.grid, caller.accountId()))
+                                        + service.grid.contractValues.allowanceMicros(caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));
         methods.stored(
                 query(

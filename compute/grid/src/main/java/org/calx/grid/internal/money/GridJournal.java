@@ -50,7 +50,7 @@ public final class GridJournal {
         this.grid = grid;
         payments = new Payments(grid.runtime, grid.settings.currency(), grid::realS, Payments.Reference.SUBJECT);
         statements = new Statements(grid, budgets);
-        leases = new LeaseMoney(grid, this);
+        leases = new LeaseMoney(grid, grid.clock, grid.customers, this);
         outageHours = new OutageHours(grid, this);
         grid.beforeCommit(this::finish);
     }

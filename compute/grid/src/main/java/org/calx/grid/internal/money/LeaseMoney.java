@@ -2,15 +2,17 @@ package org.calx.grid.internal.money;
 
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
 /** Requests the cash of leases, and divides it when hours are split or resold. */
-public record LeaseMoney(Grid grid, GridJournal journal) {
+public record LeaseMoney(Transactions transactions, GridClock clock, Customers customers, GridJournal journal) {
     /** Asks the exchange to hold more of the buyer's cash. */
     public void requestHold(Enum<?> kind, Lease lease, long micros) {
-        grid.changed(lease).pendingMicros = micros;
+        transactions.changed(lease).pendingMicros = micros;
         journal.requestHold(kind, Purpose.RENT, Held.rent(lease), micros);
     }
 
@@ -21,7 +23,7 @@ public record LeaseMoney(Grid grid, GridJournal journal) {
      * @param micros what the exchange has held; 0 after a rejection
      */
     public void finishHold(Lease lease, int accountId, long micros) {
-        grid.changed(lease).pendingMicros = 0;
+        transactions.changed(lease).pendingMicros = 0;
         journal.begin(GridEntryType.RENT_HOLD, lease)
                 .hold(Purpose.RENT, accountId, Held.rent(lease), micros)
                 .post();
@@ -35,13 +37,13 @@ public record LeaseMoney(Grid grid, GridJournal journal) {
     /** Commits the seller's bond to a guaranteed lease, or frees it if the amount is negative. Other tiers have no bond. */
     public void commitBond(Lease lease, long micros) {
         if (lease.tier == Tier.GUARANTEED) {
-            Held.commitBond(grid.changed(grid.account(lease.seller)), grid.changed(lease), micros);
+            Held.commitBond(transactions.changed(customers.account(lease.seller)), transactions.changed(lease), micros);
         }
     }
 
     /** Returns the seller's cash for a lease: a part of its bond, or its loss as a reseller. */
     public Held cover(Lease lease) {
-        return lease.tier == Tier.GUARANTEED ? Held.bond(grid.account(lease.seller), lease) : Held.cover(lease);
+        return lease.tier == Tier.GUARANTEED ? Held.bond(customers.account(lease.seller), lease) : Held.cover(lease);
     }
 
     /** Covers a reseller's loss from the cash that is held for the sold hours, or for their offer. */
@@ -62,18 +64,18 @@ public record LeaseMoney(Grid grid, GridJournal journal) {
 
     /** Adds to the total of one of a lease's flows; a negative amount is a refund. */
     public void countPaid(Lease lease, String flow, long micros) {
-        grid.changed(lease).paidMicros.merge(flow, micros, Long::sum);
+        transactions.changed(lease).paidMicros.merge(flow, micros, Long::sum);
     }
 
     /** Starts the time in which a release fee can be disputed. */
     public void openFee(Lease lease, long micros) {
-        grid.changed(lease).feeMicros = micros;
-        lease.feeS = grid.nowS();
+        transactions.changed(lease).feeMicros = micros;
+        lease.feeS = clock.nowS();
     }
 
     /** Records that a dispute of the fee is decided, so that there is no second one. */
     public void closeFee(Lease lease) {
-        grid.changed(lease).feeMicros = 0;
+        transactions.changed(lease).feeMicros = 0;
     }
 
     /** Returns all held cash and covers, and frees the seller's bond. */

@@ -132,7 +132,7 @@ public record OutageHours(Grid grid, GridJournal journal) {
     /** The provider's own price, up to the curve, since two friends can agree on any price. */
     private long priceMicros(Lease lease, Placement cut, long fromS, long toS) {
         long ownMicros = Objects.requireNonNullElse(cut.costMicros, lease.priceMicros());
-        ModelCurve curve = new ModelCurve(grid, lease.model);
+        ModelCurve curve = grid.curves.of(lease.model);
         return curve.isEmpty() ? ownMicros : Math.min(ownMicros, curve.meanMicros(fromS, toS));
     }
 

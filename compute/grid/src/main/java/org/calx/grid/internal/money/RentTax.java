@@ -1,8 +1,10 @@
 package org.calx.grid.internal.money;
 
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.service.internal.tax.PaperDesk;
 import org.calx.service.internal.tax.TaxLedger;
+import org.calx.service.internal.tax.TaxRules;
 
 /** The compute market's own tables for tax. */
 public final class RentTax {
@@ -23,7 +25,7 @@ public final class RentTax {
     private RentTax() {}
 
     /** The papers of the open transaction. */
-    public static PaperDesk desk(Grid grid) {
-        return new PaperDesk(grid.sql(), grid.taxRules, grid.nowS());
+    public static PaperDesk desk(Transactions transactions, GridClock clock, TaxRules taxRules) {
+        return new PaperDesk(transactions.sql(), taxRules, clock.nowS());
     }
 }

@@ -25,6 +25,7 @@ public final class Sale {
     private final TaxRules rules;
     private final TaxLedger ledger;
     private final Subject subject;
+    private final ProviderTax providerTax;
     private long unlistedUnitS;
     private long taxMicros;
     private long maxBps;
@@ -56,6 +57,7 @@ public final class Sale {
         rules = grid.taxRules;
         ledger = new TaxLedger(grid.sql());
         unlistedUnitS = unitS;
+        providerTax = new ProviderTax(grid);
     }
 
     /** Begins a payment that is on no bill. Only a venue with a role invoices it. */
@@ -155,7 +157,7 @@ public final class Sale {
                     new Heading(
                             payee, PaperSeries.SELFBILL, grid.settings.currency(), 0, terms.purchase, Posting.PURCHASE),
                     micros - commissionMicros - keptMicros);
-            new ProviderTax(grid).onSale(payee, commissionMicros, keptMicros);
+            providerTax.onSale(payee, commissionMicros, keptMicros);
         }
         unlistedUnitS = 0;
         if (payer != payee) {

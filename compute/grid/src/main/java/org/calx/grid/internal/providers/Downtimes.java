@@ -11,26 +11,38 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Notifier;
 import org.calx.grid.internal.state.OfferCalendar;
 import org.calx.grid.internal.state.OfferCalendar.Maintenance;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.protocol.internal.Availability.Downtime;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /**
  * Announced maintenance. It frees the provider of nothing: leases keep their nodes, and the provider pays for the hours that it takes
  * back what a buyer pays for giving hours back.
  */
-public record Downtimes(Grid grid, Settlement settlement) {
+public record Downtimes(
+        Transactions transactions,
+        GridClock clock,
+        Settings settings,
+        Notifier notifier,
+        LeaseStates leaseStates,
+        Table<Lease> leaseTable,
+        Table<Instance> instances,
+        Settlement settlement) {
     private static final long MAX_LENGTH_S = Duration.ofDays(14).toSeconds();
     private static final long MAX_AHEAD_S = Duration.ofDays(366).toSeconds();
     private static final long GRACE_S = 300;
@@ -61,7 +73,7 @@ public record Downtimes(Grid grid, Settlement settlement) {
                 request.startS(),
                 request.endS(),
                 creditsMicros.keySet().stream().map(lease -> lease.id).toList());
-        calendar.maintenance.removeIf(old -> old.toS() <= grid.nowS());
+        calendar.maintenance.removeIf(old -> old.toS() <= clock.nowS());
         calendar.maintenance.add(window);
         creditsMicros.forEach((lease, micros) -> {
             settlement.creditMaintenance(
@@ -70,7 +82,7 @@ public record Downtimes(Grid grid, Settlement settlement) {
                     micros,
                     Math.max(window.fromS(), lease.startS),
                     Math.min(window.toS(), lease.endS));
-            grid.note(
+            leaseStates.note(
                     lease,
                     "maintenance " + describe(window)
                             + (lease.origin == Lease.Origin.DISK
@@ -81,7 +93,7 @@ public record Downtimes(Grid grid, Settlement settlement) {
     }
 
     private void requireValid(OfferCalendar calendar, String node, Downtime request) {
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         if (request.startS() < nowS - GRACE_S || request.startS() > nowS + MAX_AHEAD_S) {
             throw ApiException.invalid("downtime.start_s", "must be within the next 366 days");
         }
@@ -103,14 +115,14 @@ public record Downtimes(Grid grid, Settlement settlement) {
                 .map(name -> List.of(cluster.nodes.get(name)))
                 .orElse(List.copyOf(cluster.nodes.values()))) {
             for (Placement booking : sold(node, request)) {
-                long fromS = Math.max(grid.nowS(), Math.max(request.startS(), booking.fromS));
+                long fromS = Math.max(clock.nowS(), Math.max(request.startS(), booking.fromS));
                 long toS = Math.min(request.endS(), booking.toS);
                 if (fromS < toS) {
                     Lease lease = requireSettled(booking.lease);
                     long valueMicros = Math.ceilDiv(lease.valueMicros(fromS, toS), lease.units) * booking.units;
                     credits.merge(
                             lease,
-                            lease.tier == Tier.SPOT ? 0 : valueMicros * grid.settings.releaseFeePercent() / 100,
+                            lease.tier == Tier.SPOT ? 0 : valueMicros * settings.releaseFeePercent() / 100,
                             Long::sum);
                 }
             }
@@ -121,12 +133,12 @@ public record Downtimes(Grid grid, Settlement settlement) {
     /** A node's bookings, and the disks that it keeps for instances, running or stopped. */
     private List<Placement> sold(Node node, Downtime request) {
         List<Placement> sold = new ArrayList<>(node.bookings);
-        for (Instance instance : grid.instances.open()) {
-            Lease disk = grid.leases.get(instance.diskLeaseId);
+        for (Instance instance : instances.open()) {
+            Lease disk = leaseTable.get(instance.diskLeaseId);
             if (instance.nodeId != node.id || !instance.isPlaced() || disk == null || disk.isOver()) {
                 continue;
             }
-            if (request.startS() < grid.nowS() + DISK_NOTICE_S
+            if (request.startS() < clock.nowS() + DISK_NOTICE_S
                     && request.startS() < disk.endS
                     && disk.endS <= request.endS()) {
                 throw GridErrors.WRONG_STATE.because(
@@ -152,11 +164,11 @@ public record Downtimes(Grid grid, Settlement settlement) {
     /** Opens the time again. Credits stay with their buyers. */
     public void cancel(Cluster cluster, long id) {
         Maintenance window = cluster.calendar.maintenance.stream()
-                .filter(each -> each.id() == id && each.toS() > grid.nowS())
+                .filter(each -> each.id() == id && each.toS() > clock.nowS())
                 .findFirst()
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("the cluster has no maintenance " + id + " to come"));
         List<Lease> leases = window.leases().stream()
-                .flatMap(leaseId -> grid.leases.find(leaseId).stream())
+                .flatMap(leaseId -> leaseTable.find(leaseId).stream())
                 .toList();
         // Otherwise a provider could scare a buyer off, and sell the same hours again.
         leases.stream()
@@ -166,9 +178,9 @@ public record Downtimes(Grid grid, Settlement settlement) {
                     throw GridErrors.WRONG_STATE.because(
                             "lease " + lease.id + " has ended since the announcement, so the time stays closed");
                 });
-        grid.changed(cluster).calendar.maintenance.remove(window);
+        transactions.changed(cluster).calendar.maintenance.remove(window);
         leases.stream().filter(Lease::isLive).forEach(lease -> {
-            grid.note(lease, "the maintenance " + describe(window) + " is called off");
+            leaseStates.note(lease, "the maintenance " + describe(window) + " is called off");
             notify(cluster, window, lease, "cancelled");
         });
     }
@@ -182,7 +194,7 @@ public record Downtimes(Grid grid, Settlement settlement) {
                 Optional.empty(),
                 Optional.of(window.fromS()));
         String name = "maintenance " + cluster.id + " " + window.id() + " " + state + " " + lease.id;
-        Notices.add(grid.runtime, grid.sql(), lease.holder(), name, notice);
+        notifier.add(lease.holder(), name, notice);
     }
 
     private static String describe(Maintenance window) {
@@ -190,7 +202,8 @@ public record Downtimes(Grid grid, Settlement settlement) {
     }
 
     private long nextNumber(Cluster cluster) {
-        grid.changed(cluster).calendar.lastMaintenanceId = grid.sql().numberAfter(cluster.calendar.lastMaintenanceId);
+        transactions.changed(cluster).calendar.lastMaintenanceId =
+                transactions.sql().numberAfter(cluster.calendar.lastMaintenanceId);
         return cluster.calendar.lastMaintenanceId;
     }
 }

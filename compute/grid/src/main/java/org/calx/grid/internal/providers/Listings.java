@@ -134,7 +134,7 @@ public record Listings(Grid grid) {
             return "it has no valid grade";
         } else if (node.mixedOwners || node.reclaimed) {
             return "another account has title to its GPUs";
-        } else if (!node.isSellable(GradeClass.C, grid)) {
+        } else if (!node.isSellable(GradeClass.C, grid.clock)) {
             return "its readings are unusual";
         } else if (!grid.providers.isAdmitted(node.cluster)) {
             return "the operator has not admitted the account as a provider";
@@ -157,7 +157,7 @@ public record Listings(Grid grid) {
 
     private Listing listing(Cluster cluster, String model) {
         List<Node> nodes = cluster.pool(model).nodes.stream()
-                .filter(node -> node.isSellable(GradeClass.C, grid) && node.isListed(grid.nowS() + 1))
+                .filter(node -> node.isSellable(GradeClass.C, grid.clock) && node.isListed(grid.nowS() + 1))
                 .toList();
         return new Listing(
                 cluster.name,

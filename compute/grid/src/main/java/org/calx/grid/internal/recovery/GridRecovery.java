@@ -57,6 +57,10 @@ public final class GridRecovery implements DealHooks {
     private final Instances instances;
     private final FileStore files;
     private final UnclaimedDesk unclaimedDesk;
+    private final LostLeases lostLeases;
+    private final Volumes volumes;
+    private final LostRentSales lostRentSales;
+    private final LostRent lostRent;
     private boolean areVolumesCompared;
 
     public GridRecovery(
@@ -72,6 +76,10 @@ public final class GridRecovery implements DealHooks {
         this.instances = instances;
         this.files = files;
         this.unclaimedDesk = unclaimedDesk;
+        lostLeases = new LostLeases(grid);
+        volumes = new Volumes(grid, files);
+        lostRentSales = new LostRentSales(grid, grid.runtime, grid.accounts);
+        lostRent = new LostRent(grid, settlement, lostLeases);
     }
 
     public void declare(ServiceApi api) {
@@ -84,7 +92,7 @@ public final class GridRecovery implements DealHooks {
             return null;
         }));
         unclaimedDesk.declare(recovery);
-        new LostLeases(grid).declare();
+        lostLeases.declare();
         recovery.compareBy(sql -> Losses.last(sql).ifPresent(loss -> {
             compareDisks(
                     sql,
@@ -162,7 +170,7 @@ public final class GridRecovery implements DealHooks {
     }
 
     private Volumes volumes() {
-        return new Volumes(grid, files);
+        return volumes;
     }
 
     @Override
@@ -196,19 +204,19 @@ public final class GridRecovery implements DealHooks {
 
     @Override
     public UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
-        return new LostRentSales(grid).redirection(notes);
+        return lostRentSales.redirection(notes);
     }
 
     @Override
     public Optional<String> awaited(Transaction sql, String key) {
         return lostLease(sql, key)
-                .filter(new LostLeases(grid)::awaitsUsage)
+                .filter(lostLeases::awaitsUsage)
                 .map(lost -> "the usage report of cluster " + lost.clusterId);
     }
 
     /** Empty also if the same buyer has a bid or a contract with that number, whose cash has the same key. */
     private Optional<LostLease> lostLease(Transaction sql, String key) {
-        return new LostLeases(grid)
+        return lostLeases
                 .find(DealHooks.number(key))
                 .filter(lost -> grid.leases.find(lost.id).isEmpty()
                         && name(sql, key, List.of(lost.terms.buyer())).equals("lease " + lost.id));
@@ -238,9 +246,7 @@ public final class GridRecovery implements DealHooks {
                         leases.end(lease, "it was released before the venue lost data");
                     }
                 });
-        return lostLease(sql, key)
-                .map(lost -> new LostRent(grid, settlement).book(lost, moves))
-                .orElse(List.of());
+        return lostLease(sql, key).map(lost -> lostRent.book(lost, moves)).orElse(List.of());
     }
 
     @Override

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.internal.leases.LeaseStates;
 import org.calx.grid.internal.lost.LostLease;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.money.Settlement;
@@ -18,7 +17,7 @@ import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.LostMove;
 
 /** Stores a lost lease again as one that has ended, and settles it as any other, with bill, commission and tax. */
-record LostRent(Grid grid, Settlement settlement) {
+record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
     /**
      * Pays the delivered hours from the lease's lost holds, and returns the rest. Its item stays open if that cash cannot be told from other cash.
      *
@@ -27,7 +26,7 @@ record LostRent(Grid grid, Settlement settlement) {
     List<LostMove> book(LostLease lost, List<LostMove> moves) {
         Timeline delivered = lost.delivered();
         if (delivered.steps.isEmpty()) {
-            new LostLeases(grid).close(lost, "no hours were reported");
+            lostLeases.close(lost, "no hours were reported");
             return List.of();
         }
         List<LostMove> rent = moves.stream()
@@ -60,7 +59,7 @@ record LostRent(Grid grid, Settlement settlement) {
             nextS = settlement.advance(lease);
         }
         own.addAll(shiftPayees(rent, lastPaymentId));
-        new LostLeases(grid).close(lost, "it is billed with " + Amounts.decimal(lease.billedMicros));
+        lostLeases.close(lost, "it is billed with " + Amounts.decimal(lease.billedMicros));
         return own;
     }
 
@@ -108,8 +107,8 @@ record LostRent(Grid grid, Settlement settlement) {
         placement.usage = delivered;
         lease.placements.add(placement);
         grid.attach(grid.leases.add(lease));
-        new LeaseStates(grid).move(lease, LeaseState.RESERVED);
-        new LeaseStates(grid).move(lease, LeaseState.ENDED);
+        grid.leaseStates.move(lease, LeaseState.RESERVED);
+        grid.leaseStates.move(lease, LeaseState.ENDED);
         grid.note(lease, "rebuilt from the log and its provider's reports, after the venue lost data");
         return lease;
     }

@@ -6,17 +6,19 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.relay.Passes;
 import org.calx.grid.internal.relay.Route;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.JobSecrets;
 import org.calx.service.Secrets;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.recovery.LostNote;
 
 /**
  * Derives an endpoint's id and token from its name, {@code KIND/NAME}, and from two random values of its account. So nothing is stored
  * for an endpoint unless its token has been rotated, and its URL is the same whenever that name runs again.
  */
-record EndpointNames(Grid grid, JobSecrets secrets) {
+record EndpointNames(Transactions transactions, ServiceRuntime runtime, Customers customers, JobSecrets secrets) {
     private static final int MAX_ROTATED = 1_000;
     private static final int MAX_SLUG_CHARS = 30;
     private static final int TOKEN_DIGITS = 48;
@@ -62,10 +64,10 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
 
     /** Gives an account its random values, if it lacks them. */
     Account prepare(int accountId) {
-        Account account = grid.account(accountId);
+        Account account = customers.account(accountId);
         if (key(account).isEmpty()) {
             String text = secrets.seal(JobSecrets.purpose(account), Map.of(KEY, Secrets.randomHex(RANDOM_BYTES)));
-            grid.changed(account).sealedEndpointKey = text;
+            transactions.changed(account).sealedEndpointKey = text;
             account.endpointSalt =
                     account.endpointSalt == null ? Secrets.randomHex(RANDOM_BYTES) : account.endpointSalt;
         }
@@ -84,15 +86,15 @@ record EndpointNames(Grid grid, JobSecrets secrets) {
 
     /** Logs the end of a token. The log gets no name, so a store that has lost this counts it under the name's digest. */
     void note(int accountId, String endpoint) {
-        grid.runtime.recovery().note(grid.sql(), REVOKED, accountId, LostNote.digest(endpoint));
+        runtime.recovery().note(transactions.sql(), REVOKED, accountId, LostNote.digest(endpoint));
     }
 
     void repeatLostRevocations() {
-        grid.runtime.recovery().onLostNote(REVOKED, (_, note) -> revoke(note.id(1), note.word(2)));
+        runtime.recovery().onLostNote(REVOKED, (_, note) -> revoke(note.id(1), note.word(2)));
     }
 
     /** Ends a token whatever the limit, because someone must lose access. */
     void revoke(int accountId, String endpoint) {
-        grid.changed(grid.account(accountId)).tokenRotations.merge(endpoint, 1, Integer::sum);
+        transactions.changed(customers.account(accountId)).tokenRotations.merge(endpoint, 1, Integer::sum);
     }
 }

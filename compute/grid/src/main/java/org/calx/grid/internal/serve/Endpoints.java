@@ -51,6 +51,7 @@ public final class Endpoints {
     private final Relay relay;
     private final EndpointNames names;
     private final Startups startups;
+    private final UrlGrants urlGrants;
     private final Map<String, Long> agents = new HashMap<>();
     private Map<String, Route> routes = Map.of();
     private Supplier<List<Endpoint>> served = List::of;
@@ -59,8 +60,9 @@ public final class Endpoints {
     public Endpoints(Grid grid, JobSecrets secrets, Relay relay) {
         this.grid = grid;
         this.relay = relay;
-        names = new EndpointNames(grid, secrets);
-        startups = new Startups(grid, this);
+        names = new EndpointNames(grid, grid.runtime, grid.customers, secrets);
+        startups = new Startups(grid, grid.clock, grid.jobs, this);
+        urlGrants = new UrlGrants(grid, grid.runtime, grid.actor, grid.jobs, grid.deployments, grid.instances);
     }
 
     /** Gives an instance's new job the URLs of the instance's name. The job's cluster needs the feature {@code ports}. */
@@ -202,7 +204,7 @@ public final class Endpoints {
         List<Endpoint> live = find(accountId, filter);
         Endpoint found = only(live.isEmpty() ? stopped.toList() : live, filter);
         grid.sql().afterCommit(this::doWork);
-        return new UrlGrants(grid).change(found.root(), found.ports().values(), request);
+        return urlGrants.change(found.root(), found.ports().values(), request);
     }
 
     private static Endpoint only(List<Endpoint> found, EndpointFilter filter) {
@@ -230,7 +232,7 @@ public final class Endpoints {
     /** Replaces each token when a person or key that has been shown it has gone. */
     public void endTokensWith(Makers makers) {
         makers.endWithMaker(UrlGrant.KIND, (_, grant) -> {
-            new UrlGrants(grid).end(grant.id());
+            urlGrants.end(grant.id());
             grid.sql().afterCommit(this::doWork);
         });
         names.repeatLostRevocations();
@@ -256,7 +258,7 @@ public final class Endpoints {
                     default -> null;
                 };
         if (endpoint != null) {
-            new UrlGrants(grid).remove(thing, grant -> grant.userId() != thing.ownerId && grant.userId() != 0);
+            urlGrants.remove(thing, grant -> grant.userId() != thing.ownerId && grant.userId() != 0);
             revoke(thing.accountId, endpoint);
             names.note(thing.accountId, endpoint);
         }

@@ -28,7 +28,6 @@ import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Ownership;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /** Keeps each service's replicas running: it checks them, replaces those that fail, and rolls out updates. */
@@ -53,6 +52,7 @@ final class Replicas {
     private final TaskRunner tasks;
     private final Endpoints endpoints;
     private final ServiceBudgets budgets;
+    private final Batches batches;
     private final Map<Long, ReplicaHealth> healthByJob = new HashMap<>();
     private final Map<Long, Long> stoppedSByJob = new HashMap<>();
     private final Map<Long, Autoscaler> scalers = new HashMap<>();
@@ -62,6 +62,7 @@ final class Replicas {
         this.tasks = tasks;
         this.endpoints = endpoints;
         this.budgets = budgets;
+        batches = new Batches(tasks);
     }
 
     void doWork() {
@@ -96,9 +97,7 @@ final class Replicas {
     /** A notice holds no text of a customer's, so it names no service. */
     private void notifyHalt(Deployment service) {
         service.isHalted = true;
-        Notices.add(
-                grid.runtime,
-                grid.sql(),
+        grid.notifier.add(
                 service.accountId,
                 "service " + service.id + " halted " + service.starts,
                 Notice.of(Notice.Topic.RENTAL_ENDING).inState("service_halted"));
@@ -319,15 +318,14 @@ final class Replicas {
         while (isMissing(service) && halt(service).isEmpty()) {
             // Longer than any id of a caller's.
             String requestId = Digests.hex("service " + service.id) + "." + ++service.starts;
-            Job job = new Batches(tasks)
-                    .run(
-                            service.accountId,
-                            new RunBatch(
-                                    requestId,
-                                    batch,
-                                    Optional.of(Amounts.decimal(service.firstMicros)),
-                                    Optional.ofNullable(service.archive),
-                                    Optional.empty()));
+            Job job = batches.run(
+                    service.accountId,
+                    new RunBatch(
+                            requestId,
+                            batch,
+                            Optional.of(Amounts.decimal(service.firstMicros)),
+                            Optional.ofNullable(service.archive),
+                            Optional.empty()));
             job.name = service.name;
             job.endpoint = null;
             job.avoidedClusters = avoided(service);

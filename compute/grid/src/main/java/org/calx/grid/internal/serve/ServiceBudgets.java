@@ -3,15 +3,17 @@ package org.calx.grid.internal.serve;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Deployment;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** Keeps all leases of a service within its one budget, by giving each the money for one renewal at a time. */
-record ServiceBudgets(Grid grid, Renewals renewals) {
+record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> leases, Renewals renewals) {
     /** Longer than the time before its end at which a lease renews. */
     private static final long LEAD_S = Renewals.STEP_S * 3 / 4;
 
@@ -19,7 +21,7 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
 
     private Stream<Lease> leases(Deployment service) {
         return Stream.concat(service.replicas.stream().map(replica -> replica.leaseId), service.unsettled.stream())
-                .map(grid.leases::get)
+                .map(leases::get)
                 .filter(Objects::nonNull);
     }
 
@@ -58,7 +60,7 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
 
     /** Whether {@link #update} has something to do. It needs no transaction. */
     boolean isDue(Deployment service) {
-        return service.unsettled.stream().anyMatch(id -> grid.leases.get(id) == null)
+        return service.unsettled.stream().anyMatch(id -> leases.get(id) == null)
                 || leases(service)
                         .anyMatch(lease -> lease.isLive() && lease.renewal == null || isShort(service, lease));
     }
@@ -67,27 +69,28 @@ record ServiceBudgets(Grid grid, Renewals renewals) {
         return lease.isLive()
                 && lease.renewal != null
                 // Its account's own hours can be sold at any moment.
-                && (lease.endS - grid.nowS() <= LEAD_S || lease.hasDrawsAfter(grid.nowS()))
+                && (lease.endS - clock.nowS() <= LEAD_S || lease.hasDrawsAfter(clock.nowS()))
                 && lease.budgetLeftS() == 0
                 && freeMicros(service) >= Amounts.valueMicros(lease.renewal.priceMicros, lease.units, MIN_STEP_S);
     }
 
     void update(Deployment service) {
         for (long id : List.copyOf(service.unsettled)) {
-            if (grid.leases.get(id) == null) {
-                grid.changed(service).settledMicros += grid.leases.find(id).orElseThrow().billedMicros;
+            if (leases.get(id) == null) {
+                transactions.changed(service).settledMicros += leases.find(id).orElseThrow().billedMicros;
                 service.unsettled.remove(Long.valueOf(id));
             }
         }
         for (Lease lease : leases(service).toList()) {
             if (lease.isLive() && lease.renewal == null) {
-                grid.changed(lease)
+                transactions
+                        .changed(lease)
                         .renewAsReplica(valueMicros(lease), renewals.priceMicros(lease), service.maxPriceMicros);
             }
             if (isShort(service, lease)) {
                 long stepMicros = Amounts.valueMicros(lease.renewal.priceMicros, lease.units, Renewals.STEP_S);
                 long grantedMicros = Math.min(stepMicros, freeMicros(service));
-                grid.changed(lease).renewal.budgetMicros = valueMicros(lease) + grantedMicros;
+                transactions.changed(lease).renewal.budgetMicros = valueMicros(lease) + grantedMicros;
             }
         }
     }

@@ -52,6 +52,8 @@ public final class Services {
     private final Renewals renewals;
     private final ServiceBudgets budgets;
     private final Replicas replicas;
+    private final Batches batches;
+    private final UserBudgets userBudgets;
 
     /** Also adds the services' URLs to the endpoints. */
     public Services(TaskRunner tasks, Endpoints endpoints, Renewals renewals) {
@@ -59,12 +61,14 @@ public final class Services {
         this.tasks = tasks;
         this.endpoints = endpoints;
         this.renewals = renewals;
-        budgets = new ServiceBudgets(grid, renewals);
+        budgets = new ServiceBudgets(grid, grid.clock, grid.leases, renewals);
         replicas = new Replicas(tasks, endpoints, budgets);
         endpoints.alsoPublish(() -> grid.deployments.open().stream()
                 .filter(Deployment::isOpen)
                 .map(this::endpoint)
                 .toList());
+        batches = new Batches(tasks);
+        userBudgets = new UserBudgets(grid);
     }
 
     /** Call it every second, before leases renew and endpoints are published. */
@@ -144,7 +148,7 @@ public final class Services {
 
     /** The account's idle hours on which the first replica would start now. */
     public Optional<Quoted.OwnHours> ownHours(int accountId, ServiceFile given) {
-        return new Batches(tasks).ownHours(accountId, replica(given, given.maxPrice()));
+        return batches.ownHours(accountId, replica(given, given.maxPrice()));
     }
 
     private static Batch replica(ServiceFile given, Optional<BigDecimal> maxPrice) {
@@ -153,7 +157,7 @@ public final class Services {
     }
 
     private BatchPlan planReplica(int accountId, ServiceFile given, Optional<BigDecimal> maxPrice) {
-        BatchPlan plan = new Batches(tasks).plan(accountId, replica(given, maxPrice));
+        BatchPlan plan = batches.plan(accountId, replica(given, maxPrice));
         List<String> notes = plan.notes().stream()
                 .filter(note -> !ServiceSection.UNUSED.equals(note))
                 .toList();
@@ -249,7 +253,7 @@ public final class Services {
     /** Changes the most that a service may cost in all. */
     public ServiceView setBudget(int accountId, ServiceBudget request) {
         Deployment service = grid.ownership.requireControl(owned(accountId, request.name()));
-        new UserBudgets(grid).requireOwn(service);
+        userBudgets.requireOwn(service);
         grid.changed(service).budgetMicros = Amounts.micros("budget", request.budget());
         return view(service);
     }
@@ -286,7 +290,7 @@ public final class Services {
         if (!grid.ownership.mayEnter(service)) {
             throw GridErrors.WRONG_STATE.because("another user of the account has a service " + service.name);
         }
-        new UserBudgets(grid).requireOwn(service);
+        userBudgets.requireOwn(service);
         return service;
     }
 

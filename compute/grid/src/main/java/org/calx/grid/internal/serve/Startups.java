@@ -10,10 +10,12 @@ import java.util.concurrent.Future;
 import org.calx.grid.api.internal.Needing.Startup;
 import org.calx.grid.internal.relay.Probe;
 import org.calx.grid.internal.relay.Target;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Work.JobState;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
 
 /** Finds out whether an instance that runs also works: one of its ports takes connections, or without ports its command goes on. */
 public final class Startups {
@@ -27,15 +29,19 @@ public final class Startups {
 
     private static final long LATE_CHECK_S = 15;
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final Table<Job> jobs;
     private final Endpoints endpoints;
     private final Map<Target, Check> checks = new HashMap<>();
 
     private record Check(CompletableFuture<Probe.Result> result, int turn, long timeS, boolean wasUnreachable) {}
 
     /** Watches this grid's instances. */
-    public Startups(Grid grid, Endpoints endpoints) {
-        this.grid = grid;
+    public Startups(Transactions transactions, GridClock clock, Table<Job> jobs, Endpoints endpoints) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.jobs = jobs;
         this.endpoints = endpoints;
     }
 
@@ -43,7 +49,7 @@ public final class Startups {
     public void doWork() {
         Map<Target, Check> earlier = Map.copyOf(checks);
         checks.clear();
-        for (Job job : grid.jobs.open().stream().filter(this::awaitsPort).toList()) {
+        for (Job job : jobs.open().stream().filter(this::awaitsPort).toList()) {
             endpoints.target(job).ifPresent(target -> checks.put(target, advance(job, target, earlier.get(target))));
         }
     }
@@ -53,11 +59,11 @@ public final class Startups {
                 ? last.result.resultNow().health()
                 : null;
         if (health == Probe.Health.HEALTHY) {
-            grid.transact(() -> grid.changed(job).readyAttempt = job.attempt);
+            transactions.transact(() -> transactions.changed(job).readyAttempt = job.attempt);
             return last;
         }
         if (last != null
-                && (!last.result.isDone() || ageS(job) > SERVER_S && grid.nowS() - last.timeS < LATE_CHECK_S)) {
+                && (!last.result.isDone() || ageS(job) > SERVER_S && clock.nowS() - last.timeS < LATE_CHECK_S)) {
             return last;
         }
         int turn = last == null ? 0 : (last.turn + 1) % job.ports.size();
@@ -65,12 +71,12 @@ public final class Startups {
         return new Check(
                 endpoints.relay().probe(Probe.CONNECTION, target, port),
                 turn,
-                grid.nowS(),
+                clock.nowS(),
                 health == Probe.Health.UNREACHABLE);
     }
 
     private long ageS(Job job) {
-        return grid.nowS() - job.startedS;
+        return clock.nowS() - job.startedS;
     }
 
     private static boolean isWatched(Job job) {
@@ -86,7 +92,7 @@ public final class Startups {
 
     /** Empty if an instance works, or does not run. */
     public Optional<Startup> of(Instance instance) {
-        Job job = grid.jobs.get(instance.jobId);
+        Job job = jobs.get(instance.jobId);
         if (!isWatched(job)) {
             return Optional.empty();
         }
@@ -100,7 +106,7 @@ public final class Startups {
 
     /** Why an instance's URLs do not work yet. */
     public Optional<String> note(Instance instance) {
-        return Optional.ofNullable(grid.jobs.get(instance.jobId))
+        return Optional.ofNullable(jobs.get(instance.jobId))
                 .filter(this::awaitsPort)
                 .map(job -> endpoints
                                 .target(job)

@@ -10,19 +10,28 @@ import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.internal.Publishing.EndpointAccess;
 import org.calx.grid.api.internal.Publishing.SetEndpointAccess;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.UrlGrant;
+import org.calx.grid.state.Actor;
 import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Document;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
 import org.calx.grid.state.Texts;
 import org.calx.service.Secrets;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ApiException;
 
 /** Keeps public ports and callers' tokens. They are stored with their workload, so a later one of the same name starts private. */
-public record UrlGrants(Grid grid) {
+public record UrlGrants(
+        Transactions transactions,
+        ServiceRuntime runtime,
+        Actor actor,
+        Table<Job> jobs,
+        Table<Deployment> deployments,
+        Table<Instance> instances) {
     private static final int MAX_CALLERS = 100;
     private static final int TOKEN_BYTES = 24;
 
@@ -90,11 +99,10 @@ public record UrlGrants(Grid grid) {
     private String add(Document root, String caller, int port) {
         remove(root, old -> old.caller().equals(caller) && old.port() == port);
         String token = "calx-" + Secrets.randomHex(TOKEN_BYTES);
-        UrlGrant grant = new UrlGrant(caller, port, Digests.hex(token), grid.actor.userOf(root.accountId));
+        UrlGrant grant = new UrlGrant(caller, port, Digests.hex(token), actor.userOf(root.accountId));
         store(root, Stream.concat(UrlGrant.of(root).stream(), Stream.of(grant)).toList());
-        grid.actor
-                .caller()
-                .ifPresent(maker -> grid.runtime.makers().record(grid.sql(), maker, UrlGrant.KIND, grant.digest()));
+        actor.caller()
+                .ifPresent(maker -> runtime.makers().record(transactions.sql(), maker, UrlGrant.KIND, grant.digest()));
         return token;
     }
 
@@ -106,7 +114,7 @@ public record UrlGrants(Grid grid) {
 
     /** Ends the grant of a person or key that has gone. */
     void end(String digest) {
-        Stream.of(grid.jobs.open(), grid.instances.open(), grid.deployments.open())
+        Stream.of(jobs.open(), instances.open(), deployments.open())
                 .<Document>flatMap(Collection::stream)
                 .toList()
                 .forEach(root -> remove(root, grant -> grant.digest().equals(digest)));
@@ -115,13 +123,13 @@ public record UrlGrants(Grid grid) {
     void remove(Document root, Predicate<UrlGrant> isEnded) {
         List<UrlGrant> ended = UrlGrant.of(root).stream().filter(isEnded).toList();
         if (!ended.isEmpty()) {
-            ended.forEach(grant -> grid.runtime.makers().revoke(grid.sql(), UrlGrant.KIND, grant.digest()));
+            ended.forEach(grant -> runtime.makers().revoke(transactions.sql(), UrlGrant.KIND, grant.digest()));
             store(root, UrlGrant.of(root).stream().filter(isEnded.negate()).toList());
         }
     }
 
     private void store(Document root, List<UrlGrant> grants) {
-        switch (grid.changed(root)) {
+        switch (transactions.changed(root)) {
             case Job job -> job.urlGrants = grants;
             case Instance instance -> instance.urlGrants = grants;
             case Deployment service -> service.urlGrants = grants;

@@ -65,7 +65,6 @@ import org.calx.grid.money.Escrow;
 import org.calx.grid.money.IndexFeed;
 import org.calx.grid.money.Metering;
 import org.calx.grid.money.Settlement;
-import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.JobSecrets;
 import org.calx.grid.state.Lease;
@@ -81,12 +80,9 @@ import org.calx.service.internal.facts.AccountFacts;
 import org.calx.service.internal.facts.MoneyFacts;
 import org.calx.service.internal.history.NettedService;
 import org.calx.service.store.Transaction;
-import org.calx.support.internal.due.DueWork;
 
-/** Puts the parts of the service together, and runs their timed work. */
+/** Puts the parts of the service together, and passes the runtime's callbacks to them. */
 public final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney, NettedService, AutoCloseable {
-    private static final long FORWARDS_EVERY_S = 10;
-    private static final long FILES_EVERY_S = 60;
 
     public final Grid grid;
     public final Escrow escrow;
@@ -127,16 +123,20 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
     public final UsageHistory usageHistory;
     public final Renewals renewals;
     public final Instances instances;
+    public final SavedFolders savedFolders;
     public final InstanceWatch instanceWatch;
     public CardDesk cardDesk;
     public UnclaimedDesk unclaimedDesk;
-    private final Defaulters defaulters;
-    private final Lifecycle lifecycle;
-    private final Forwards forwards;
+    final Defaulters defaulters;
+    final Lifecycle lifecycle;
+    final Forwards forwards;
+    private final Departure departure;
+    private final MonthUsage monthUsage;
+    private final Overview overview;
+    private final DealHolds dealHolds;
+    private final LeaseViews leaseViews;
 
-    private long lastS;
-    private long lastVenueS;
-    private boolean leasesDue;
+    private final GridSchedule schedule = new GridSchedule(this);
 
     public GridService(
             Grid grid, FileStore files, JobSecrets secrets, long disputeDeadlineS, Function<Tunnels, Relay> relay) {
@@ -177,12 +177,14 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         book = new LeaseBook(grid, matcher, leases, settlement, escrow, bookTrades);
         bookViews = new BookViews(grid, matcher, book);
         conversions = new Conversions(grid, matcher, leases, escrow);
-        hedgeRequests = new HedgeRequests(grid);
+        hedgeRequests = new HedgeRequests(
+                grid, grid.clock, grid.runtime, grid.customers, grid.notifier, grid.clusters, grid.hedgeRequests);
         tenders = new Tenders(grid, matcher, new FirmContracts(grid, leases, escrow, bills));
         defaulters = new Defaulters(grid, escrow, leases, fleets, tenders.contracts());
         renewals = new Renewals(grid, leases, pricing);
         services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
+        savedFolders = new SavedFolders(grid);
         instances = new Instances(grid, rentals, renewals, jobs, secrets);
         instanceWatch = new InstanceWatch(grid, instances, rentals);
         escrow.onAnswer(Escrow.Kind.LEASE, (hold, reason) -> {
@@ -192,12 +194,17 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         });
         escrow.onAnswer(Escrow.Kind.BOND, fleets::onHold);
         escrow.onAnswer(Escrow.Kind.CERTIFICATES, certificates::onHold);
+        departure = new Departure(grid);
+        monthUsage = new MonthUsage(grid, grid.clock, grid.settings, grid.leases, grid.conversions);
+        overview = new Overview(grid, monthUsage);
+        dealHolds = new DealHolds(grid);
+        leaseViews = new LeaseViews(grid.clock, grid.clusters, leases, carbon);
     }
 
     @Override
     public List<String> obligations(int accountId) {
         return grid.transact(() -> Stream.of(
-                        new Departure(grid).obligations(accountId),
+                        departure.obligations(accountId),
                         escrow.payments().obligations(grid.sql(), accountId),
                         cardDesk.cards().obligations(accountId))
                 .flatMap(List::stream)
@@ -209,28 +216,28 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         jobFiles.files().erase(accountId);
         return grid.transact(() -> {
             cardDesk.cards().erase(accountId);
-            return RentTax.desk(grid).erase(accountId, new Departure(grid).erase(accountId));
+            return RentTax.desk(grid, grid.clock, grid.taxRules).erase(accountId, departure.erase(accountId));
         });
     }
 
     @Override
     public List<AccountFacts.DeferredGain> deferredGains(int accountId) {
-        return grid.transact(() -> new MonthUsage(grid).deferredGains(accountId));
+        return grid.transact(() -> monthUsage.deferredGains(accountId));
     }
 
     @Override
     public List<MoneyFacts.Part> moneyParts(int accountId) {
-        return grid.transact(() -> new Overview(grid).moneyParts(accountId));
+        return grid.transact(() -> overview.moneyParts(accountId));
     }
 
     @Override
     public Holdings holdings(int accountId) {
-        return grid.transact(() -> new Overview(grid).holdings(accountId));
+        return grid.transact(() -> overview.holdings(accountId));
     }
 
     @Override
     public PaymentPurpose purpose(Transaction transaction, int accountId, HeldCashMove move) {
-        return new Overview(grid).inferPurpose(transaction, accountId, move);
+        return overview.inferPurpose(transaction, accountId, move);
     }
 
     public <T> T transact(Function<Grid, T> work) {
@@ -245,7 +252,7 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
             grid.cardCredit.loadTrustLevels();
             grid.commission.takeEffect(grid.sql());
             bills.adoptEarlierCharges();
-            new DealHolds(grid).postOpeningEntries(escrow.journal());
+            dealHolds.postOpeningEntries(escrow.journal());
             return null;
         });
         escrow.resume();
@@ -289,75 +296,12 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
 
     @Override
     public int doWork(long nowNs) {
-        grid.relations.poll(nowNs);
-        grid.bars.poll(nowNs);
-        if (grid.bars.isLoading()) {
-            // Deliveries and repairs would fail at the provider's cost.
-            DueWork.waitFor("the customers' countries");
-            return 0;
-        }
-        forwards.followTrades();
-        int work = escrow.doWork() + conversions.doWork() + cardDesk.doWork();
-        long realS = grid.realS();
-        if (realS != lastS || grid.nowS() > lastVenueS + FILES_EVERY_S || DueWork.isPrompted()) {
-            everySecond(realS);
-            lastS = realS;
-            lastVenueS = grid.nowS();
-            leasesDue = true;
-        }
-        if (leasesDue) {
-            leasesDue = lifecycle.doWork();
-            work++;
-        }
-        return work;
-    }
-
-    private void everySecond(long nowS) {
-        registry.doWork();
-        defaulters.doWork();
-        auctions.doWork();
-        jobs.endOverdue();
-        instanceWatch.resumeAfterOutage();
-        services.doWork();
-        tasks.queue().doWork();
-        tunnels.doWork();
-        endpoints.doWork();
-        endpoints.startups().doWork();
-        idleLeases.doWork();
-        instanceWatch.doWork();
-        renewals.doWork();
-        disputes.doWork();
-        marketHistory.doWork();
-        usageHistory.doWork();
-        boolean hasSkipped = grid.nowS() > lastVenueS + FILES_EVERY_S || DueWork.isPrompted();
-        if (hasSkipped || nowS / FORWARDS_EVERY_S != lastS / FORWARDS_EVERY_S) {
-            forwards.doWork();
-            conversions.expire();
-            hedgeRequests.doWork();
-            tenders.doWork();
-        }
-        book.doWork();
-        bookViews.publish(depthSubscribers);
-        if (hasSkipped || nowS / FILES_EVERY_S != lastS / FILES_EVERY_S) {
-            carbon.refresh();
-            new SavedFolders(grid).doWork();
-            indexFeed.doWork();
-        }
-        if (nowS / Amounts.HOUR_S != lastS / Amounts.HOUR_S) {
-            boolean areOwnersKnown = grid.transact(unclaimedDesk::scanFiles);
-            grid.transact(() -> {
-                jobs.prune();
-                if (areOwnersKnown) {
-                    jobFiles.prune();
-                }
-                return null;
-            });
-        }
+        return schedule.doWork(nowNs);
     }
 
     /** What a lease's buyer and seller see. */
     public LeaseView view(Lease lease) {
-        return new LeaseViews(grid, leases, carbon).of(lease);
+        return leaseViews.of(lease);
     }
 
     /** A page of leases. */

@@ -5,28 +5,29 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.calx.grid.internal.api.ContractApi;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** What a firm contract is worth on today's curve. Changes nothing. */
 public final class ContractValue {
     static final long MIN_PRICE_MICROS = 10_000;
 
-    private final Grid grid;
+    private final Curves curves;
+    private final Table<Lease> leases;
     private final FirmContract contract;
     private final long nowS;
     private final ModelCurve curve;
 
     /** Reads the curve. */
-    public ContractValue(Grid grid, FirmContract contract) {
-        this.grid = grid;
+    ContractValue(Curves curves, Table<Lease> leases, FirmContract contract) {
+        this.curves = curves;
+        this.leases = leases;
         this.contract = contract;
-        nowS = grid.nowS();
-        curve = new ModelCurve(grid, contract.model, contract.decayPpm);
+        nowS = curves.clock().nowS();
+        curve = curves.of(contract.model, contract.decayPpm);
     }
 
     /** What unit-seconds cost at an hourly price of either sign, rounded towards 0. */
@@ -138,7 +139,7 @@ public final class ContractValue {
         return !contract.hasSecurity() || contract.isClosed
                 ? 0
                 : depositMicros(side)
-                        + new IndexRent(grid, contract).owedMicros(side)
+                        + new IndexRent(curves, contract).owedMicros(side)
                         + (side == ContractSide.BUYER
                                 ? Math.max(0, -riseMicros)
                                 : Math.max(0, riseMicros) + disputedRiseMicros() + resoldRiseMicros());
@@ -147,7 +148,7 @@ public final class ContractValue {
     /** The rise on past hours whose settlement a dispute has delayed, and which may still turn out to be undelivered. */
     private long disputedRiseMicros() {
         return contract.disputedLeaseIds.stream()
-                .map(grid.leases::get)
+                .map(leases::get)
                 .filter(Objects::nonNull)
                 .mapToLong(lease -> valueMicros(
                         maxRiseMicros(lease), lease.units * Math.max(0, Math.min(nowS, lease.endS) - lease.settledS)))
@@ -193,19 +194,11 @@ public final class ContractValue {
 
     /** Paid months at the index can still cause calls. */
     private long adjustedRentMicros() {
-        return new IndexRent(grid, contract)
+        return new IndexRent(curves, contract)
                 .pending()
                 .mapToInt(period -> period.monthIndex)
                 .distinct()
                 .mapToLong(index -> rentMicros(contract.months.get(index)))
-                .sum();
-    }
-
-    /** What an account should let the service hold for all its contracts. */
-    public static long allowanceMicros(Grid grid, int accountId) {
-        return grid.contracts.open().stream()
-                .filter(each -> Stream.of(each.buyer, each.provider).anyMatch(party -> party.accountId == accountId))
-                .mapToLong(each -> new ContractValue(grid, each).allowanceMicros(each.sideOf(accountId)))
                 .sum();
     }
 }

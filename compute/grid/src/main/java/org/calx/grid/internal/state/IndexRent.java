@@ -7,10 +7,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.calx.grid.internal.api.ContractApi;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.service.internal.curve.Ageing;
@@ -18,7 +16,7 @@ import org.calx.view.FixingHistory;
 import org.calx.view.PublishedFixing;
 
 /** What adjusts rent at the index to the mean on which each calendar month's future settles. Changes nothing. */
-public record IndexRent(Grid grid, FirmContract contract) {
+public record IndexRent(Curves curves, FirmContract contract) {
     private static final long DAY_S = 24 * Amounts.HOUR_S;
 
     /** A future's final settlement price is a multiple of this. */
@@ -96,7 +94,7 @@ public record IndexRent(Grid grid, FirmContract contract) {
         }
         LongSummaryStatistics fixed =
                 fixings(period).mapToLong(Fixing::priceMicros).summaryStatistics();
-        long meanMicros = new ModelCurve(grid, contract.model).atMicros(period.startS);
+        long meanMicros = curves.of(contract.model).atMicros(period.startS);
         if (fixed.getCount() > 0) {
             long openDays = isFinal(period)
                     ? 0
@@ -111,7 +109,7 @@ public record IndexRent(Grid grid, FirmContract contract) {
     /** Whether no further fixing of the period's calendar month can come or change. */
     public boolean isFinal(Period period) {
         int lastDay = lastDay(period);
-        long daysSince = grid.nowS() / DAY_S - lastDay;
+        long daysSince = curves.clock().nowS() / DAY_S - lastDay;
         return daysSince > FALLBACK_DAYS
                 || daysSince > 0
                         && fixings()
@@ -129,7 +127,7 @@ public record IndexRent(Grid grid, FirmContract contract) {
     }
 
     private Optional<FixingHistory> fixings() {
-        return ModelCurve.product(grid, contract.model).map(product -> product.fixings);
+        return curves.product(contract.model).map(product -> product.fixings);
     }
 
     private FirmContract.Month month(Period period) {

@@ -4,43 +4,22 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.Optional;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.service.internal.prices.FinalPrices;
-import org.calx.view.ProductView;
 
 /** Today's price of a GPU model's hours, for security, damages and fees. No quote or trade moves it. */
 public final class ModelCurve {
     private static final long DAY_S = 24 * Amounts.HOUR_S;
 
-    private static final long PPM = 1_000_000;
+    static final long PPM = 1_000_000;
 
     private final long nowS;
     private final Optional<FinalPrices> prices;
 
-    /** Reads the venue's prices. */
-    public ModelCurve(Grid grid, String model) {
-        this(grid, model, decayPpm(grid, model));
-    }
-
-    /** The same with the slope of a deal, as {@link #decayPpm} gave it then. */
-    public ModelCurve(Grid grid, String model, long decayPpm) {
-        nowS = grid.nowS();
-        prices = product(grid, model)
-                .map(product -> new FinalPrices(grid.runtime, product, (double) decayPpm / PPM))
+    ModelCurve(Curves curves, String model, long decayPpm) {
+        nowS = curves.clock().nowS();
+        prices = curves.product(model)
+                .map(product -> new FinalPrices(curves.runtime(), product, (double) decayPpm / PPM))
                 .filter(found -> !found.isEmpty());
-    }
-
-    /** The model's stated yearly decay in millionths; 0 for none. */
-    public static long decayPpm(Grid grid, String model) {
-        return product(grid, model)
-                .flatMap(product -> grid.runtime.underlyings().yearlyDecay(product.spec))
-                .map(decay -> Math.round(decay * PPM))
-                .orElse(0L);
-    }
-
-    /** The product that prices a model. */
-    public static Optional<ProductView> product(Grid grid, String model) {
-        return grid.runtime.underlyings().product(grid.runtime.venue().listings(), model, grid.settings.currency());
     }
 
     private static YearMonth monthOf(long timeS) {

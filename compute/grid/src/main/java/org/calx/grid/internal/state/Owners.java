@@ -8,8 +8,9 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Digests;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.store.Transaction;
 
 /** Distinguishes accounts, leases and jobs from those that had the same numbers in a history that the store has lost. */
@@ -30,12 +31,16 @@ public final class Owners {
     private static final int ACCOUNT_STAMP_CHARS = 16;
     private static final SecureRandom RANDOM = Environment.secureRandom();
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final ServiceRuntime runtime;
+    private final Table<Job> jobs;
     private final Map<Integer, String> fileStamps = new ConcurrentHashMap<>();
     private boolean isInImage;
 
-    public Owners(Grid grid) {
-        this.grid = grid;
+    public Owners(Transactions transactions, ServiceRuntime runtime, Table<Job> jobs) {
+        this.transactions = transactions;
+        this.runtime = runtime;
+        this.jobs = jobs;
     }
 
     /** A stamp for a new lease or job. */
@@ -57,19 +62,19 @@ public final class Owners {
 
     /** Whether volumes and outputs may have newer archives than the store names. */
     public boolean lacksSaves() {
-        return grid.sql().number("SELECT COUNT(*) FROM lost_history WHERE lacks_saves") > 0;
+        return transactions.sql().number("SELECT COUNT(*) FROM lost_history WHERE lacks_saves") > 0;
     }
 
     /** Records that the store names the newest archives again. */
     public void onSavesRecovered() {
-        grid.sql().update("UPDATE lost_history SET lacks_saves = FALSE");
+        transactions.sql().update("UPDATE lost_history SET lacks_saves = FALSE");
     }
 
     /** Call it after the documents are read. Accounts that are older than stamps get the empty one. */
     public void load() {
-        Transaction sql = grid.sql();
+        Transaction sql = transactions.sql();
         if (stamp(sql, COMPLETE).isEmpty()) {
-            grid.runtime.venue().accounts().all().forEach(account -> add(sql, account.accountId, "", false));
+            runtime.venue().accounts().all().forEach(account -> add(sql, account.accountId, "", false));
             add(sql, COMPLETE, "", false);
         }
         sql.query(
@@ -79,7 +84,7 @@ public final class Owners {
         if (sql.number("SELECT COUNT(*) FROM lost_history WHERE is_new") > 0) {
             sql.update("UPDATE lost_history SET is_new = FALSE");
             // A waiting job may have started on a lost lease, and the end of that run must not end it.
-            grid.jobs.open().stream().filter(Job::isWaiting).toList().forEach(job -> grid.changed(job).attempt++);
+            jobs.open().stream().filter(Job::isWaiting).toList().forEach(job -> transactions.changed(job).attempt++);
         }
     }
 

@@ -20,7 +20,6 @@ import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
 
@@ -212,7 +211,7 @@ public final class Providers {
         if (grid.account(accountId).admission != admission) {
             String name = "provider " + accountId + " " + admission + " " + grid.nowS();
             Notice notice = Notice.of(Notice.Topic.STANDING).inState("provider_" + admission.name());
-            Notices.add(grid.runtime, grid.sql(), accountId, name, notice);
+            grid.notifier.add(accountId, name, notice);
         }
         grid.changed(grid.account(accountId)).admission = admission;
         return account(

@@ -6,9 +6,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Table;
 import org.calx.model.Segregation;
 import org.calx.service.Problem;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.facts.RelatedParties;
 import org.calx.service.internal.facts.SharedFacts.Group;
 import org.calx.service.internal.facts.SharedFacts.Groups;
@@ -17,19 +19,23 @@ import org.calx.service.internal.registers.PartyRegister;
 
 /** Supervision's register together with what the compute market knows itself, which also holds on a venue without supervision. */
 public final class Relations implements RelatedParties {
-    private final Grid grid;
+    private final Transactions transactions;
+    private final ServiceRuntime runtime;
+    private final Table<Account> accounts;
     private PartyRegister register = new PartyRegister(Optional.empty());
     private RelatedParties merged;
 
     /** Starts without a register. */
-    public Relations(Grid grid) {
-        this.grid = grid;
+    public Relations(Transactions transactions, ServiceRuntime runtime, Table<Account> accounts) {
+        this.transactions = transactions;
+        this.runtime = runtime;
+        this.accounts = accounts;
     }
 
     /** Sets the register, before the service starts. */
     public void follow(PartyRegister supervision) {
         register = supervision;
-        grid.onLoad(this::invalidate);
+        transactions.onLoad(this::invalidate);
     }
 
     /** See {@link PartyRegister#poll}. */
@@ -46,7 +52,7 @@ public final class Relations implements RelatedParties {
 
     /** The groups of {@code set_group}, without their names. */
     public Groups declared() {
-        Map<String, List<Integer>> byName = grid.accounts.open().stream()
+        Map<String, List<Integer>> byName = accounts.open().stream()
                 .filter(account -> !account.group.isEmpty())
                 .collect(Collectors.groupingBy(
                         account -> account.group,
@@ -60,7 +66,7 @@ public final class Relations implements RelatedParties {
         if (merged == null) {
             List<Group> groups = new ArrayList<>(register.groups());
             groups.addAll(declared().groups());
-            grid.runtime.venue().obligations().assignments().values().stream()
+            runtime.venue().obligations().assignments().values().stream()
                     .filter(assigned -> assigned.segregation() == Segregation.HOUSE)
                     .forEach(assigned ->
                             groups.add(new Group(List.of(assigned.accountId(), assigned.memberAccountId()))));

@@ -9,8 +9,8 @@ import org.calx.grid.internal.state.UnclaimedItem.State;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
 
 /** The register of {@link UnclaimedItem}s. Needs a transaction. */
 public final class Unclaimed {
@@ -23,22 +23,34 @@ public final class Unclaimed {
     /** An agent can invent items. It repeats its calls, so the rest is listed once these are finished. */
     private static final int MAX_OPEN_PER_CLUSTER = 100;
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final WorkloadStates workloads;
+    private final Providers providers;
+    private final Table<Job> jobs;
     /** Found in agents' calls, whose transactions are rolled back when they are rejected. */
     private final Map<String, UnclaimedItem> unsaved = new LinkedHashMap<>();
 
-    public Unclaimed(Grid grid) {
-        this.grid = grid;
+    public Unclaimed(
+            Transactions transactions,
+            GridClock clock,
+            WorkloadStates workloads,
+            Providers providers,
+            Table<Job> jobs) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.workloads = workloads;
+        this.providers = providers;
+        this.jobs = jobs;
     }
 
     /** The job that an agent's call is about. One that the store lacks is registered. */
     public Optional<Job> job(Cluster cluster, long stampedId, int attempt) {
         long number = Stamping.number(stampedId);
-        Optional<Job> known = grid.jobs
-                .find(number)
+        Optional<Job> known = jobs.find(number)
                 .filter(job -> stampedId == number || stampedId == Stamping.stampedId(number, job.stamp));
         // After a loss any number may be a lost one: an earlier restore of the same backup may have skipped further.
-        if (known.isPresent() || stampedId == number && !Owners.hasLoss(grid.sql())) {
+        if (known.isPresent() || stampedId == number && !Owners.hasLoss(transactions.sql())) {
             return known;
         }
         UnclaimedItem found = UnclaimedItem.of(
@@ -47,7 +59,7 @@ public final class Unclaimed {
                 reference(stampedId, attempt),
                 "the log and outputs of lost job %d, attempt %d, at cluster %d".formatted(number, attempt, cluster.id));
         found.attempt = attempt;
-        return grid.jobs.find(report(cluster, found).jobId);
+        return jobs.find(report(cluster, found).jobId);
     }
 
     /** Whether an operator has given up this attempt of a lost job. */
@@ -70,11 +82,11 @@ public final class Unclaimed {
     private UnclaimedItem report(Cluster cluster, UnclaimedItem found) {
         return find(found.kind, cluster.id, found.reference).orElseGet(() -> {
             long open = UnclaimedItem.TABLE.count(
-                            grid.sql(), "state = 'OPEN' AND kind IN ('JOB', 'DISK') AND place = ?", cluster.id)
+                            transactions.sql(), "state = 'OPEN' AND kind IN ('JOB', 'DISK') AND place = ?", cluster.id)
                     + unsaved.values().stream()
                             .filter(item -> item.placeId == cluster.id)
                             .count();
-            if (open < MAX_OPEN_PER_CLUSTER && grid.providers.isAdmitted(cluster)) {
+            if (open < MAX_OPEN_PER_CLUSTER && providers.isAdmitted(cluster)) {
                 unsaved.put(UnclaimedItem.name(found.kind, cluster.id, found.reference), found);
             }
             return found;
@@ -83,27 +95,29 @@ public final class Unclaimed {
 
     /** An item by its name in its place, open or not. */
     public Optional<UnclaimedItem> find(Kind kind, long placeId, String reference) {
-        return UnclaimedItem.TABLE.select(grid.sql(), "name = ?", UnclaimedItem.name(kind, placeId, reference)).stream()
+        return UnclaimedItem.TABLE
+                .select(transactions.sql(), "name = ?", UnclaimedItem.name(kind, placeId, reference))
+                .stream()
                 .findFirst();
     }
 
     /** An item by its number, open or not. */
     public Optional<UnclaimedItem> find(long itemId) {
-        return UnclaimedItem.TABLE.find(grid.sql(), itemId);
+        return UnclaimedItem.TABLE.find(transactions.sql(), itemId);
     }
 
     /** Stores an item in place of any with the same name. */
     public void save(UnclaimedItem item) {
         item.id = find(item.kind, item.placeId, item.reference)
                 .map(stored -> stored.id)
-                .orElseGet(() -> UnclaimedItem.TABLE.nextId(grid.sql()));
-        UnclaimedItem.TABLE.save(grid.sql(), item);
+                .orElseGet(() -> UnclaimedItem.TABLE.nextId(transactions.sql()));
+        UnclaimedItem.TABLE.save(transactions.sql(), item);
     }
 
     /** Stores a decision. */
     public void close(UnclaimedItem item, State decision) {
         item.state = decision;
-        item.decidedS = grid.realS();
+        item.decidedS = clock.realS();
         save(item);
     }
 
@@ -113,7 +127,7 @@ public final class Unclaimed {
                 .filter(item -> find(item.kind, item.placeId, item.reference).isEmpty())
                 .forEach(this::save);
         unsaved.clear();
-        return UnclaimedItem.TABLE.select(grid.sql(), "state = 'OPEN' ORDER BY id LIMIT ?", maxCount);
+        return UnclaimedItem.TABLE.select(transactions.sql(), "state = 'OPEN' ORDER BY id LIMIT ?", maxCount);
     }
 
     /** An ended job, not stored yet, that stands for a lost one. */
@@ -125,14 +139,14 @@ public final class Unclaimed {
         job.command = "";
         job.env = Map.of();
         job.attempt = attempt;
-        new WorkloadStates(grid).setResult(job, JobState.CANCELLED, null);
-        job.endedS = grid.nowS();
+        workloads.setResult(job, JobState.CANCELLED, null);
+        job.endedS = clock.nowS();
         job.message = "it holds " + description;
         return job;
     }
 
     /** The files that are open or assigned. */
     public List<UnclaimedItem> keptFiles() {
-        return UnclaimedItem.TABLE.select(grid.sql(), "state IN ('OPEN', 'ASSIGNED') AND kind = 'FILES'");
+        return UnclaimedItem.TABLE.select(transactions.sql(), "state IN ('OPEN', 'ASSIGNED') AND kind = 'FILES'");
     }
 }

@@ -2,25 +2,24 @@ package org.calx.grid.internal.state;
 
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.protocol.Work.JobState;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 
 /**
  * The only class that changes the state of a workload: a job, an instance, or a replica, which is a job. It notifies the owner of each
  * interruption. All methods need an open transaction.
  */
-public record WorkloadStates(Grid grid) {
+public record WorkloadStates(Transactions transactions, GridClock clock, Notifier notifier, Table<Lease> leases) {
     /**
      * Moves an instance to a state.
      *
      * @param reason null if its buyer wants it
      */
     public void move(Instance instance, InstanceState state, String reason) {
-        grid.changed(instance).state = state;
+        transactions.changed(instance).state = state;
         instance.message = reason;
     }
 
@@ -32,23 +31,22 @@ public record WorkloadStates(Grid grid) {
     /** Takes an agent's report that a job waits or runs. */
     public void observe(Job job, JobState state, String message) {
         if (job.state != JobState.RUNNING) {
-            job.startedS = grid.nowS();
+            job.startedS = clock.nowS();
         }
-        grid.changed(job).state = state;
-        job.explain(grid.leases.get(job.leaseId), message);
+        transactions.changed(job).state = state;
+        job.explain(leases.get(job.leaseId), message);
     }
 
     /** Records that a job has lost its processes through no wish of its owner. It stays out of its agent's plan until {@link #restart}. */
     public void interrupt(Job job, String message) {
-        if (job.state == JobState.RUNNING && grid.leases.get(job.leaseId).preemptedS == 0) {
+        if (job.state == JobState.RUNNING && leases.get(job.leaseId).preemptedS == 0) {
             // A preemption has a notification of its own.
             Notice notice =
                     Notice.of(Notice.Topic.RENTAL_ENDING).about(job.leaseId).inState("interrupted");
-            Notices.add(
-                    grid.runtime, grid.sql(), job.accountId, "job " + job.id + " interrupted " + job.attempt, notice);
+            notifier.add(job.accountId, "job " + job.id + " interrupted " + job.attempt, notice);
         }
-        grid.changed(job).state = JobState.QUEUED;
-        job.interruptedS = grid.nowS();
+        transactions.changed(job).state = JobState.QUEUED;
+        job.interruptedS = clock.nowS();
         job.message = message;
     }
 
@@ -68,29 +66,29 @@ public record WorkloadStates(Grid grid) {
             job.sealedSecrets = null;
         }
         if (!job.isWaiting()) {
-            Lease lease = grid.leases.get(job.leaseId);
+            Lease lease = leases.get(job.leaseId);
             lease.jobs.remove(job);
             // Other workloads may take the hours that it leaves idle.
             lease.wake();
             if (job.sealedSecrets != null) {
-                grid.changed(lease).jobsWithSecrets.add(job.id);
+                transactions.changed(lease).jobsWithSecrets.add(job.id);
             }
         }
-        if (job.deadline != null && grid.leases.get(job.deadline.fallbackId) != null) {
+        if (job.deadline != null && leases.get(job.deadline.fallbackId) != null) {
             // Its next review frees it.
-            grid.leases.get(job.deadline.fallbackId).wake();
+            leases.get(job.deadline.fallbackId).wake();
         }
         setResult(job, state, message);
-        job.endedS = grid.nowS();
+        job.endedS = clock.nowS();
         if (!job.isCheck && job.instanceId == 0) {
             Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
-            Notices.add(grid.runtime, grid.sql(), job.accountId, "job " + job.id, ended);
+            notifier.add(job.accountId, "job " + job.id, ended);
         }
     }
 
     /** Sets how a job has ended. One without a number is a draft, which is stored when its table adds it. */
     public void setResult(Job job, JobState state, String message) {
-        (job.id == 0 ? job : grid.changed(job)).state = state;
+        (job.id == 0 ? job : transactions.changed(job)).state = state;
         job.message = message;
     }
 }

@@ -9,7 +9,6 @@ import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.DiskState;
-import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.state.Cluster;
@@ -18,7 +17,6 @@ import org.calx.grid.state.Instance;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Texts;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /** Decides when an instance's disk is saved, and keeps its one copy at the venue. Methods that change something need a transaction. */
@@ -320,11 +318,8 @@ public record DiskCopies(Grid grid) {
                 : Optional.of(() -> {
                     delete(instance);
                     instance.goneS = grid.nowS();
-                    new WorkloadStates(grid)
-                            .move(
-                                    instance,
-                                    InstanceState.EXPIRED,
-                                    "the time for which its saved disk was kept has ended");
+                    grid.workloads.move(
+                            instance, InstanceState.EXPIRED, "the time for which its saved disk was kept has ended");
                     notify(instance, "disk_deleted", grid.nowS());
                 });
     }
@@ -335,9 +330,7 @@ public record DiskCopies(Grid grid) {
                 .about(instance.diskLeaseId)
                 .inState(state)
                 .by(dueS);
-        Notices.add(
-                grid.runtime,
-                grid.sql(),
+        grid.notifier.add(
                 instance.accountId,
                 "instance " + instance.id + " " + state + " " + instance.jobId + " " + dueS,
                 notice);

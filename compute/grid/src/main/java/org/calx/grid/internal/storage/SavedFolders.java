@@ -16,7 +16,6 @@ import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.Notice;
-import org.calx.service.account.Notices;
 import org.calx.service.method.ApiException;
 
 /**
@@ -289,6 +288,6 @@ public record SavedFolders(Grid grid) {
                 .about(lease.id)
                 .inState(state)
                 .by(dueS);
-        Notices.add(grid.runtime, grid.sql(), lease.holder(), "lease " + lease.id + " " + state + " " + dueS, notice);
+        grid.notifier.add(lease.holder(), "lease " + lease.id + " " + state + " " + dueS, notice);
     }
 }

@@ -48,7 +48,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     private TenderAnswer answer(int viewerId, long id, FirmContract draft) {
-        ContractValue value = new ContractValue(grid, draft);
+        ContractValue value = grid.contractValues.of(draft);
         Cluster cluster = grid.cluster(draft.clusterId);
         return new TenderAnswer(
                 id,
@@ -72,7 +72,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     public FirmContractView view(FirmContract contract, int accountId) {
-        ContractValue value = new ContractValue(grid, contract);
+        ContractValue value = grid.contractValues.of(contract);
         Cluster cluster = grid.cluster(contract.clusterId);
         return new FirmContractView(
                 contract.id,
@@ -108,7 +108,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     private Optional<List<RentAdjustment>> adjustments(FirmContract contract) {
-        IndexRent rent = new IndexRent(grid, contract);
+        IndexRent rent = new IndexRent(grid.curves, contract);
         return Optional.of(rent.prepaid()
                         .map(period -> new RentAdjustment(
                                 period.startS,
@@ -144,10 +144,18 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     public String confirmation(FirmContract contract, TermsLanguage language) {
-        return confirmation(contract, new ContractValue(grid, contract), language);
+        return confirmation(contract, grid.contractValues.of(contract), language);
     }
 
     private String confirmation(FirmContract contract, ContractValue value, TermsLanguage language) {
-        return new Confirmation(grid, contract, value, ConfirmationWording.of(language)).text();
+        return new Confirmation(
+                        grid,
+                        grid.settings,
+                        grid.clusters,
+                        grid.commission,
+                        contract,
+                        value,
+                        ConfirmationWording.of(language))
+                .text();
     }
 }

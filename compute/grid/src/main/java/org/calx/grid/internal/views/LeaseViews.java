@@ -4,17 +4,18 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.green.Carbon;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.market.Leases;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** What a lease's buyer and seller see. */
-public record LeaseViews(Grid grid, Leases leases, Carbon carbon) {
+public record LeaseViews(GridClock clock, Table<Cluster> clusters, Leases leases, Carbon carbon) {
 
     public LeaseView of(Lease lease) {
-        Cluster cluster = grid.cluster(lease.clusterId);
+        Cluster cluster = clusters.require(lease.clusterId);
         long joules = lease.energyJ.values().stream()
                 .flatMap(hours -> hours.values().stream())
                 .mapToLong(Long::longValue)
@@ -28,7 +29,7 @@ public record LeaseViews(Grid grid, Leases leases, Carbon carbon) {
                 cluster.name,
                 cluster.region,
                 cluster.simulated,
-                lease.slots(grid.nowS()),
+                lease.slots(clock.nowS()),
                 lease.startS,
                 lease.endS,
                 Amounts.decimal(lease.priceMicros()),

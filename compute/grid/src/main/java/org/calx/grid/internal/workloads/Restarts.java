@@ -1,19 +1,28 @@
 package org.calx.grid.internal.workloads;
 
 import java.util.List;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.ReportJob;
 import org.calx.grid.protocol.internal.FailureCause;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /**
  * The one rule for a workload that has lost its processes, as in a reboot, on a failed node, or while the venue was away: its owner is
  * notified, and it starts again as soon as its lease has working nodes.
  */
-public record Restarts(Grid grid) {
+public record Restarts(
+        Transactions transactions,
+        GridClock clock,
+        LeaseStates leaseStates,
+        WorkloadStates workloads,
+        Table<Lease> leases,
+        Table<Job> jobs) {
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
@@ -30,7 +39,7 @@ public record Restarts(Grid grid) {
         if (!job.isOpen() || job.isCheck || report.state() == JobState.SUCCEEDED) {
             return false;
         }
-        if (grid.leases.get(job.leaseId).preemptedS > 0) {
+        if (leases.get(job.leaseId).preemptedS > 0) {
             return report.exitCode().isEmpty();
         }
         if (job.interruptedS > 0) {
@@ -40,18 +49,17 @@ public record Restarts(Grid grid) {
             return false;
         }
         job.quickRestarts =
-                job.state != JobState.RUNNING || grid.nowS() - job.startedS < QUICK_S ? job.quickRestarts + 1 : 0;
+                job.state != JobState.RUNNING || clock.nowS() - job.startedS < QUICK_S ? job.quickRestarts + 1 : 0;
         if (job.quickRestarts > MAX_QUICK_RESTARTS) {
             return false;
         }
-        new WorkloadStates(grid)
-                .interrupt(
-                        job,
-                        "its processes were lost; it starts again "
-                                + (job.instanceId != 0 ? "with its disk" : "from its checkpoint, if it has one"));
+        workloads.interrupt(
+                job,
+                "its processes were lost; it starts again "
+                        + (job.instanceId != 0 ? "with its disk" : "from its checkpoint, if it has one"));
         job.awaitsOutputs = report.state() == JobState.CANCELLED;
-        grid.note(
-                grid.leases.get(job.leaseId),
+        leaseStates.note(
+                leases.get(job.leaseId),
                 (job.instanceId != 0 ? "its instance" : "job " + job.id) + " starts again: "
                         + report.message().orElse("its processes were lost"));
         restartIfDue(job);
@@ -69,9 +77,9 @@ public record Restarts(Grid grid) {
 
     /** Call it every second. */
     public void doWork() {
-        List<Job> due = grid.jobs.open().stream().filter(this::isDue).toList();
+        List<Job> due = jobs.open().stream().filter(this::isDue).toList();
         if (!due.isEmpty()) {
-            grid.transact(() -> {
+            transactions.transact(() -> {
                 due.forEach(this::restartIfDue);
                 return null;
             });
@@ -80,20 +88,20 @@ public record Restarts(Grid grid) {
 
     private void restartIfDue(Job job) {
         if (isDue(job)) {
-            new WorkloadStates(grid).restart(job, job.message);
+            workloads.restart(job, job.message);
         }
     }
 
     private boolean isDue(Job job) {
-        Lease lease = job.interruptedS == 0 ? null : grid.leases.get(job.leaseId);
-        if (lease == null || lease.preemptedS > 0 || lease.endS <= grid.nowS()) {
+        Lease lease = job.interruptedS == 0 ? null : leases.get(job.leaseId);
+        if (lease == null || lease.preemptedS > 0 || lease.endS <= clock.nowS()) {
             return false;
         }
         // Access to a disk's files needs none of the GPUs that may have failed.
-        return lease.current(grid.nowS()).stream()
+        return lease.current(clock.nowS()).stream()
                         .noneMatch(placement -> placement.units > 0 && placement.node.isDown())
                 && !(job.awaitsOutputs
                         && job.isDelivering()
-                        && grid.nowS() < grid.outages().endS(job.interruptedS, MAX_DELIVERY_S));
+                        && clock.nowS() < clock.outages().endS(job.interruptedS, MAX_DELIVERY_S));
     }
 }
