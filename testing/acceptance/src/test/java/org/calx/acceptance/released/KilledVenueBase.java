@@ -21,12 +21,16 @@ import java.util.stream.Stream;
 import org.calx.model.ProtocolVersion;
 import org.calx.provider.Disk;
 import org.calx.report.Ports;
+import org.calx.service.internal.journal.JournalApi;
 import org.calx.service.method.ApiError;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.calx.testkit.venue.Calx;
+import org.calx.venue.ServiceClient;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.VenueSender;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -231,7 +235,14 @@ abstract class KilledVenueBase {
         return Files.writeString(temporary.resolve(name), release.text(name));
     }
 
-    static void stop(Running up) {
+    /** Requires that no service's audit finds a difference, and stops the venue. */
+    void stop(Running up) {
+        for (String service : List.of("grid", "finance", "bridge")) {
+            ServiceClient.of(VenueFolder.of(folder), service, VenueSender.OPERATOR.id())
+                    .ifPresent(client -> assertThat(client.call(JournalApi.AUDIT, Map.of()))
+                            .as("the audit of " + service)
+                            .isEmpty());
+        }
         up.terminate();
         assertThat(up.exitCode()).as("%s", up.errors()).isZero();
     }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -13,6 +12,8 @@ import org.calx.grid.instance.Instances;
 import org.calx.grid.internal.lost.LostLease;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.LostRentSales;
+import org.calx.grid.internal.money.DealHolds;
+import org.calx.grid.internal.money.GridDeals;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Volumes;
 import org.calx.grid.market.Leases;
@@ -23,6 +24,8 @@ import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
 import org.calx.model.Currency;
 import org.calx.service.internal.history.Losses;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.SelfAudit;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.Difference;
@@ -87,6 +90,7 @@ public final class GridRecovery implements DealHooks {
         recovery.offer(api);
         recovery.useDeals(this);
         settlement.journal.outageHours().declare();
+        SelfAudit.declare(grid.runtime, api, new GridAudit(new DealHolds(grid), grid.tables, grid.cardCredit));
         recovery.useTransactions(work -> grid.transact(() -> {
             work.accept(grid.sql());
             return null;
@@ -178,28 +182,39 @@ public final class GridRecovery implements DealHooks {
         return grid.settings.currency();
     }
 
-    /** Leases, contracts and bids are numbered apart, so the accounts decide. Card credit pays only for leases. */
+    @Override
+    public boolean sharesReferences() {
+        return true;
+    }
+
+    /** The log names a payment's deal. Only that of an earlier release has a bare number, for which the accounts decide. */
     @Override
     public String name(Transaction sql, String key, List<Integer> accounts) {
         long id = DealHooks.number(key);
-        if (!key.equals(DealHooks.ofReference(id)) || id == 0) {
-            return id == 0 ? "bond 0" : key;
+        if (!key.equals(DealHooks.ofReference(id))) {
+            return key;
         }
-        Predicate<Document> isTheirs = deal -> deal.isOpen() && accounts.contains(deal.accountId);
-        if (grid.leases.find(id).filter(isTheirs).isPresent()) {
-            return "lease " + id;
-        }
-        return (grid.contracts.find(id).filter(isTheirs).isPresent()
-                        ? "contract "
-                        : grid.orders.find(id).filter(isTheirs).isPresent() ? "bid " : "lease ")
-                + id;
+        return openDeals(key)
+                .filter(deal -> accounts.contains(deal.accountId))
+                .map(GridDeals::of)
+                .findFirst()
+                .orElse(new DealId(id == 0 ? GridDeals.BOND : GridDeals.LEASE, id))
+                .toString();
     }
 
     @Override
     public boolean isOpen(Transaction sql, String key) {
-        return Stream.of(grid.leases, grid.contracts, grid.orders).anyMatch(table -> table.find(DealHooks.number(key))
+        return openDeals(key).findAny().isPresent();
+    }
+
+    /** Returns the open deal of a key, or each one that a bare number may stand for. */
+    private Stream<Document> openDeals(String key) {
+        long id = DealHooks.number(key);
+        return Stream.of(grid.leases, grid.contracts, grid.orders)
+                .<Document>flatMap(table -> table.find(id).stream())
                 .filter(Document::isOpen)
-                .isPresent());
+                .filter(deal -> key.equals(DealHooks.ofReference(id))
+                        || key.equals(GridDeals.of(deal).toString()));
     }
 
     @Override
@@ -214,7 +229,7 @@ public final class GridRecovery implements DealHooks {
                 .map(lost -> "the usage report of cluster " + lost.clusterId);
     }
 
-    /** Empty also if the same buyer has a bid or a contract with that number, whose cash has the same key. */
+    /** Empty also for a bare number under which the same buyer has a bid or a contract. */
     private Optional<LostLease> lostLease(Transaction sql, String key) {
         return lostLeases
                 .find(DealHooks.number(key))
@@ -225,8 +240,10 @@ public final class GridRecovery implements DealHooks {
     /** Metering repeats the rent. A lease whose remaining rent has gone back was released, and must not be charged on. */
     @Override
     public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
-        grid.leases
-                .find(DealHooks.number(key))
+        openDeals(key)
+                .filter(Lease.class::isInstance)
+                .map(Lease.class::cast)
+                .findFirst()
                 .filter(lease -> lease.isLive() && lease.jobs.isEmpty() && lease.origin == Lease.Origin.RENT)
                 .ifPresent(lease -> {
                     List<CashCommand> buyers = moves.stream()
@@ -251,9 +268,10 @@ public final class GridRecovery implements DealHooks {
 
     @Override
     public List<String> changedBy(String method, JsonNode params) {
-        return Stream.of("lease_id", "contract_id")
-                .filter(name -> DISPOSES.matcher(method).matches() && params.hasNonNull(name))
-                .map(name -> DealHooks.ofReference(params.get(name).asLong()))
+        return Stream.of(GridDeals.LEASE, GridDeals.CONTRACT)
+                .filter(kind -> DISPOSES.matcher(method).matches() && params.hasNonNull(kind + "_id"))
+                .map(kind -> new DealId(kind, params.get(kind + "_id").asLong()))
+                .flatMap(deal -> Stream.of(deal.toString(), DealHooks.ofReference(deal.number())))
                 .toList();
     }
 
