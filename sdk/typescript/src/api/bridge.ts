@@ -4,7 +4,11 @@ export type Assets = { kind: "deposit" | "withdrawal" | "lease" | "title" | "loc
 export type BridgeInfo = { health: "starting" | "running" | "stalled" | "paused" | "halted"; halted?: string; chain_id: number; portal: string; agent_id: number; custody_account: number; currency: string; min_withdrawal: Decimal; account_daily_limit: Decimal; owed: Decimal; available: Decimal; vault?: Decimal; finalised_block?: number; contracts?: Contracts; rules?: Rules };
 export type Chain = { chain_id: number; health: "starting" | "running" | "stalled" | "paused" | "halted"; halted?: string; finalised_block?: number; vault?: Decimal; settled: Decimal; in_transit: Decimal; available: Decimal; room?: Decimal; leases: number; titles: number };
 export type Contracts = { stablecoin: string; leases: string; titles: string; feeds: Record<string, string> };
+export type DealEntry = { entry_id: number; time_s: number; type: string; from_s?: number; to_s?: number; quantity: number; currency: string; legs: Array<EntryLeg> };
 export type Destination = { destination: string; usable_s: number; chain_id?: number };
+export type EntryLeg = { purpose?: string; source?: EntryPocket; target?: EntryPocket; amount: Decimal };
+export type EntryPage = { entries: Array<DealEntry>; next_before_id?: number };
+export type EntryPocket = { account_id: number; name: string; deal?: string };
 export type OpenItemView = { item_id: number; kind: string; deal: string; accounts: Array<number>; description: string; book?: string; reverse?: string; needs_account: boolean; state: "open" | "booking" | "reversing" | "closed"; note?: string; decided_by?: string; step?: OperatorStep };
 export type OperatorStep = { command: string; fields: string };
 export type Order = { action: "withdraw" | "mint_lease" | "mint_title" | "revoke" | "price" | "anchor"; id: number; to: string; subject: string; amount: number; time: number; deadline: number; text: string };
@@ -30,5 +34,7 @@ export type Methods = {
   /** Ends a halt. */ 'private/bridge.resume': { params: { chain_id?: number }; result: string };
   /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/bridge.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
   /** Books, reverses or dismisses an open item. */ 'private/bridge.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
+  /** Lists the entries of a deal that move your money, with your side of each. */ 'private/bridge.get_entries': { params: { kind: string; number?: number; before_id?: number; count?: number }; result: EntryPage };
+  /** Lists a deal's entries with all their legs. */ 'private/bridge.get_full_entries': { params: { kind: string; number?: number; before_id?: number; count?: number }; result: EntryPage };
 };
 export type Channels = never;

@@ -12,8 +12,12 @@ export type Covenant = { ratio: "dscr" | "ltv" | "hedge"; limit: Decimal; window
 export type CovenantView = { covenant: Covenant; state: "untested" | "met" | "breached" | "uncured" | "waived"; value?: Decimal; cure_by_s?: number };
 export type CurrencyDeal = { id: number; state: "pending" | "open" | "done" | "rejected"; time_s: number; bought_currency: string; bought: Decimal; paid_currency: string; paid: Decimal; rate: Decimal; reason?: string };
 export type CurrencyQuote = { id: number; state: "pending" | "open" | "done" | "rejected"; own: boolean; currency: string; amount: Decimal; price_currency: string; rate: Decimal; expires_s: number; reason?: string };
+export type DealEntry = { entry_id: number; time_s: number; type: string; from_s?: number; to_s?: number; quantity: number; currency: string; legs: Array<EntryLeg> };
 export type DefaultView = { id: number; account_id: number; stage: "occurred" | "declared" | "cured" | "ended"; cause?: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages" | "unit_loan"; since_s: number; claims: Array<EstateClaim>; waiting_for: Array<string> };
 export type DueInstalment = { due_s: number; interest: Decimal; principal: Decimal };
+export type EntryLeg = { purpose?: string; source?: EntryPocket; target?: EntryPocket; amount: Decimal };
+export type EntryPage = { entries: Array<DealEntry>; next_before_id?: number };
+export type EntryPocket = { account_id: number; name: string; deal?: string };
 export type EstateClaim = { rank: number; kind: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages" | "unit_loan"; id?: number; holder?: number; unpaid: Decimal; dividend: Decimal };
 export type FundDay = { date: string; nav: Decimal; benchmark: Decimal };
 export type FundView = { id: number; symbol: string; product: string; leverage: number; fee: Decimal; dealing_fee: Decimal; nav: Decimal; units: number; tracking_difference: Decimal; positions: Record<string, number>; history: Array<FundDay> };
@@ -133,5 +137,7 @@ export type Methods = {
   /** Gives up an unpledged title, so that its GPUs can be registered at another venue. */ 'private/finance.retire_title': { params: { title_id: number }; result: string };
   /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/finance.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
   /** Books, reverses or dismisses an open item. */ 'private/finance.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
+  /** Lists the entries of a deal that move your money, with your side of each. */ 'private/finance.get_entries': { params: { kind: string; number?: number; before_id?: number; count?: number }; result: EntryPage };
+  /** Lists a deal's entries with all their legs. */ 'private/finance.get_full_entries': { params: { kind: string; number?: number; before_id?: number; count?: number }; result: EntryPage };
 };
 export type Channels = never;

@@ -45,6 +45,7 @@ export type Costs = { accrued: Decimal; leases: Array<LeaseCost> };
 export type Credit = { issuer: string; serial: string; project: string; vintage: number; tonnes: number };
 export type CreditView = { issuer: string; project: string; vintage: number; own: boolean; grams: number; price?: Decimal; lease_id?: number };
 export type CurveMonth = { month: string; lease_price?: Decimal; gpu_hours: number; future_price?: Decimal; simulated: boolean };
+export type DealEntry = { entry_id: number; time_s: number; type: string; from_s?: number; to_s?: number; quantity: number; currency: string; legs: Array<EntryLeg> };
 export type Deferral = { is_wanted: boolean; free_bytes: number };
 export type DeletedDisk = { disk_id: number; lease_id: number };
 export type Demand = { model: string; gpus: number; hours: Decimal; max_price?: Decimal; tier?: "spot" | "standard" | "guaranteed"; start_s?: number; grade?: "a" | "b" | "c"; region?: string; flexible_hours?: number };
@@ -60,6 +61,9 @@ export type Downtime = { node?: string; start_s: number; end_s: number };
 export type DrawnSlot = { lease_id: number; workload_lease_id: number; node: string; units: number; from_s: number; to_s: number };
 export type EndpointAccess = { public_ports: Array<number>; callers: Array<string>; token?: string };
 export type EndpointView = { kind: string; name: string; job_id?: number; port_name: string; port: number; url: string; api_url: string; token: string; link?: string; is_public?: boolean; callers?: Array<string> };
+export type EntryLeg = { purpose?: string; source?: EntryPocket; target?: EntryPocket; amount: Decimal };
+export type EntryPage = { entries: Array<DealEntry>; next_before_id?: number };
+export type EntryPocket = { account_id: number; name: string; deal?: string };
 export type Fault = { lease_id: number; reason: string };
 export type Features = { provider: string; features: Array<string> };
 export type FirmContractPage = { contracts: Array<FirmContractView>; continuation?: string };
@@ -419,6 +423,8 @@ export type Methods = {
   /** Gives up an account's card debt, at the cost of the card account. */ 'private/grid.write_off_card_debt': { params: { account_id: number }; result: CardCreditView };
   /** Lists up to 200 differences that a loss of data has left, oldest first. */ 'private/grid.get_open_items': { params: { after_id?: number; closed?: boolean }; result: Array<OpenItemView> };
   /** Books, reverses or dismisses an open item. */ 'private/grid.decide_open_item': { params: { item_id: number; decision: "book" | "reverse" | "dismiss"; account_id?: number; reason?: string }; result: OpenItemView };
+  /** Lists the entries of a deal that move your money, with your side of each. */ 'private/grid.get_entries': { params: { kind: string; number?: number; before_id?: number; count?: number }; result: EntryPage };
+  /** Lists a deal's entries with all their legs. */ 'private/grid.get_full_entries': { params: { kind: string; number?: number; before_id?: number; count?: number }; result: EntryPage };
   /** Returns a signed statement of a lease's rent, for the finance service. */ 'private/grid.get_lease_statement': { params: { lease_id: number }; result: SignedLease };
 };
 export type Channels = never

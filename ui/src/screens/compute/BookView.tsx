@@ -134,10 +134,14 @@ function OrdersPanel() {
       answer={{ value: value?.orders, error }}
       rowKey={(order) => order.order_id}
       empty={b.noOrders}
-      rowActions={({ order_id, state }) =>
-        <><EntriesButton service="grid" kind="bid" number={order_id} />{mayTrade &&
-        state === 'open' && <Ask small label={b.cancel} onSubmit={() => call('cancel_order', { order_id })} />}</>
-      }
+      rowActions={({ order_id, state }) => (
+        <>
+          <EntriesButton service="grid" kind="bid" number={order_id} />
+          {mayTrade && state === 'open' && (
+            <Ask small label={b.cancel} onSubmit={() => call('cancel_order', { order_id })} />
+          )}
+        </>
+      )}
       columns={[
         { key: 'side', head: b.side, start: true, cell: (row) => `${b[row.side]} ${row.model}` },
         { key: 'window', head: b.window, start: true, cell: span },

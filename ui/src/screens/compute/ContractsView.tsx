@@ -133,7 +133,7 @@ function Actions({ contract }: { contract: Contract }) {
         )}
       </Dialog>
       <EntriesButton service="grid" kind="contract" number={contract_id} />
-{mayTrade && contract.replacement && contract.replacement.tender_id === undefined && (
+      {mayTrade && contract.replacement && contract.replacement.tender_id === undefined && (
         <Ask
           small
           label={c.testDamages}

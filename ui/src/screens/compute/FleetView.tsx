@@ -19,15 +19,18 @@ export function FleetView({ currency }: Info) {
   const answer = usePolled<Fleet>('private/grid.get_fleet');
   const fleet = answer.value;
   const actions = mayProvide && !!fleet?.clusters.length && (
-    <><EntriesButton service="grid" kind="bond" small={false} /><Ask
-      label={t.setBond}
-      description={t.bondNote}
-      fields={[{ name: 'amount', label: `${t.bond} (${currency})`, number: 'amount', defaultValue: fleet.bond }]}
-      onSubmit={async ({ amount }) => {
-        await allow(Number(amount));
-        await call('set_bond', { amount: Number(amount) });
-      }}
-    /></>
+    <>
+      <EntriesButton service="grid" kind="bond" small={false} />
+      <Ask
+        label={t.setBond}
+        description={t.bondNote}
+        fields={[{ name: 'amount', label: `${t.bond} (${currency})`, number: 'amount', defaultValue: fleet.bond }]}
+        onSubmit={async ({ amount }) => {
+          await allow(Number(amount));
+          await call('set_bond', { amount: Number(amount) });
+        }}
+      />
+    </>
   );
   return (
     <Page {...t.pages.provide} actions={actions}>

@@ -78,6 +78,8 @@ export const NAMES: typeof PURPOSES = {
   carbon_credits: { en: 'Carbon credits', zh: '碳信用' },
   titles: { en: 'Pledged titles', zh: '质押产权' },
   set_off: { en: 'Set-off', zh: '抵销' },
+  outage: { en: 'Hours during an outage', zh: '停机期间的时长' },
+  debt: { en: 'Debt', zh: '欠款' },
   daily_interest: { en: 'Daily interest', zh: '按日利息' },
   running_interest: { en: 'Accrued interest', zh: '应计利息' },
   withdrawal: { en: 'Withdrawal', zh: '出金' },

@@ -6,7 +6,7 @@ import { useConsoleTexts } from './consoleTexts';
 /** A difference that a restore or a failover has left. */
 export interface OpenItem {
   item_id: number;
-kind: string;
+  kind: string;
   deal: string;
   description: string;
   book?: string;
@@ -25,11 +25,11 @@ export function OpenItemActions({ service, item }: { service: string; item: Open
   const decide = (decision: string, more: object = {}) =>
     api.call(`private/${service}.decide_open_item`, { item_id: item.item_id, decision, ...more });
   const isUndecided = item.state === 'open';
-const [kind = '', number] = item.deal.split(' ');
+  const [kind = '', number] = item.deal.split(' ');
   return (
     <>
       {item.kind === 'audit' && <EntriesButton isOperator service={service} kind={kind} number={Number(number)} />}
-{item.step && (
+      {item.step && (
         <code>{`calx venue recover --dir FOLDER --${item.state === 'reversing' ? 'reverse' : 'book'} ${service}-${item.item_id}`}</code>
       )}
       {isUndecided && item.book && (

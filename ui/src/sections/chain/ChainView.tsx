@@ -211,7 +211,8 @@ function Transfers() {
       answer={transfers}
       columns={columns}
       rowKey={(t) => t.transfer_id}
-      empty={texts.noTransfers} rowActions={(t) => <EntriesButton service="bridge" kind="transfer" number={t.transfer_id} />}
+      empty={texts.noTransfers}
+      rowActions={(t) => <EntriesButton service="bridge" kind="transfer" number={t.transfer_id} />}
     />
   );
 }

@@ -69,7 +69,8 @@ export function Defaults() {
       title="defaults"
       empty="noClaims"
       answer={{ value: rows }}
-      rowKey={(row) => row.key} deal={(row) => ({ kind: 'default', number: row.of.id })}
+      rowKey={(row) => row.key}
+      deal={(row) => ({ kind: 'default', number: row.of.id })}
       columns={{
         debtor: (row) => row.of.account_id,
         state: (row) => <State of={row.of.stage} />,

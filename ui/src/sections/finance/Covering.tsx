@@ -55,7 +55,8 @@ export function Receivables() {
       title="deliveryReceivables"
       empty="noReceivables"
       answer={usePolled<Receivable[]>('private/finance.get_receivables')}
-      rowKey={byId} deal={dealOf('receivable')}
+      rowKey={byId}
+      deal={dealOf('receivable')}
       actions={sell}
       columns={{
         id: byId,
@@ -137,7 +138,8 @@ export function Policies() {
       title="allPolicies"
       empty="noPolicies"
       answer={usePolled<Policy[]>('private/finance.get_policies')}
-      rowKey={byId} deal={dealOf('policy')}
+      rowKey={byId}
+      deal={dealOf('policy')}
       actions={<RequestPolicy />}
       columns={{
         id: byId,

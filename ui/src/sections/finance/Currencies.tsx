@@ -76,7 +76,8 @@ export function CurrencyQuotes() {
       title="currencyQuotes"
       empty="noCurrencyQuotes"
       answer={{ ...answer, value: answer.value?.filter(({ state }) => state !== 'done') }}
-      rowKey={byId} deal={dealOf('currency_quote')}
+      rowKey={byId}
+      deal={dealOf('currency_quote')}
       columns={{
         currency: (row) => row.currency,
         amount: (row) => (row.reason ? <ServerText text={row.reason} /> : money(row.amount)),
@@ -98,7 +99,8 @@ export function CurrencyDeals() {
       title="currencyDeals"
       empty="noCurrencyDeals"
       answer={usePolled<Deal[]>('private/finance.get_currency_deals')}
-      rowKey={byId} deal={dealOf('currency_deal')}
+      rowKey={byId}
+      deal={dealOf('currency_deal')}
       columns={{
         time: (row) => format.day(row.time_s * 1000),
         youGet: (row) => `${money(row.bought)} ${row.bought_currency}`,

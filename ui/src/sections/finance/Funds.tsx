@@ -24,7 +24,7 @@ const NAV_DECIMALS = 4;
 const USUAL_AMOUNT = 10_000;
 
 interface Fund {
-id: number;
+  id: number;
   symbol: string;
   product: string;
   leverage: number;
@@ -103,7 +103,15 @@ function FundPanels({ fund, currency }: { fund: Fund; currency: string }) {
         )}
       </Panel>
       <Stack>
-        <Panel title={t.facts} actions={<>{signedIn && <EntriesButton service="finance" kind="fund" number={fund.id} />}{invest}</>}>
+        <Panel
+          title={t.facts}
+          actions={
+            <>
+              {signedIn && <EntriesButton service="finance" kind="fund" number={fund.id} />}
+              {invest}
+            </>
+          }
+        >
           <Facts
             items={[
               [t.assets, <Money key="assets" value={fund.nav * fund.units} currency={currency} />],

@@ -61,7 +61,8 @@ export function LeaseReceivables() {
       title="leaseReceivables"
       empty="noRent"
       answer={usePolled<LeaseReceivable[]>('private/finance.get_lease_receivables')}
-      rowKey={byId} deal={dealOf('receivable')}
+      rowKey={byId}
+      deal={dealOf('receivable')}
       actions={lease && ask('sellRent', { lease, face: field.amount() }, sell)}
       columns={{
         id: byId,
@@ -156,7 +157,8 @@ export function Swaps() {
       title="allSwaps"
       empty="noSwaps"
       answer={usePolled<Swap[]>('private/finance.get_swaps')}
-      rowKey={byId} deal={dealOf('swap')}
+      rowKey={byId}
+      deal={dealOf('swap')}
       actions={
         <>
           {request('fixCost', 'buy')}

@@ -43,11 +43,14 @@ export function LoanPage({ id }: { id: number }) {
       lead={`${found.gpus} × ${terms.model}${found.simulated ? ` (${t.simulated})` : ''}`}
       back={back}
       actions={
-        <><EntriesButton service="finance" kind="loan" number={id} small={false}/>{found.borrower === me ? (
-          <BorrowerActions loan={found} payoff={payoff?.payoff} />
-        ) : (
-          <LenderActions loan={found} me={me} />
-        )}</>
+        <>
+          <EntriesButton service="finance" kind="loan" number={id} small={false} />
+          {found.borrower === me ? (
+            <BorrowerActions loan={found} payoff={payoff?.payoff} />
+          ) : (
+            <LenderActions loan={found} me={me} />
+          )}
+        </>
       }
     >
       <Stats

@@ -34,7 +34,8 @@ export function Pools() {
         title="allPools"
         empty="noPools"
         answer={pools}
-        rowKey={byId} deal={dealOf('pool')}
+        rowKey={byId}
+        deal={dealOf('pool')}
         actions={<CreatePool />}
         columns={{
           pool: ({ id }) => <a href={`#finance/pools/${id}`}>{`${t.pool} ${id}`}</a>,

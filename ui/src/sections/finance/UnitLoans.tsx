@@ -53,7 +53,8 @@ export function UnitLoans({ symbols }: { symbols: string[] }) {
       title="unitLoans"
       empty="noUnitLoans"
       answer={useRowsOf('get_unit_loans', symbols)}
-      rowKey={byId} deal={dealOf('unit_loan')}
+      rowKey={byId}
+      deal={dealOf('unit_loan')}
       rowActions={actions}
       columns={{
         id: byId,

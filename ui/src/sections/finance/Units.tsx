@@ -102,7 +102,8 @@ export function UnitMarket({ symbols }: { symbols: string[] }) {
         title="offers"
         empty="noOffers"
         answer={useRowsOf('get_offers', symbols)}
-        rowKey={byId} deal={dealOf('offer')}
+        rowKey={byId}
+        deal={dealOf('offer')}
         columns={columns}
         rowActions={({ id, seller, units: left, price }) =>
           seller === me
@@ -116,7 +117,8 @@ export function UnitMarket({ symbols }: { symbols: string[] }) {
         title="bids"
         empty="noBids"
         answer={useRowsOf('get_bids', symbols)}
-        rowKey={byId} deal={dealOf('unit_bid')}
+        rowKey={byId}
+        deal={dealOf('unit_bid')}
         columns={columns}
         actions={bid}
         rowActions={({ id, buyer, units: left }) =>

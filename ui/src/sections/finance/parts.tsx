@@ -49,8 +49,8 @@ interface ListingProps<Row> {
   rowKey: (row: Row) => string | number;
   actions?: ReactNode;
   rowActions?: (row: Row) => ReactNode;
-/** The deal of a row, whose entries it opens. */
-deal?: (row: Row) => { kind: string; number: number };
+  /** The deal of a row, whose entries it opens. */
+  deal?: (row: Row) => { kind: string; number: number };
 }
 
 /** A list whose texts are this section's words. */
@@ -62,11 +62,20 @@ export function Listing<Row>({ title, empty, columns, deal, rowActions, ...rest 
     cell,
     start: at === 0 || WORDS.includes(key) || undefined,
   }));
-  const withEntries = deal && ((row: Row) => <><EntriesButton service="finance" {...deal(row)} />{rowActions?.(row)}</>);
-return <List title={t[title]} empty={t[empty]} columns={named} rowActions={withEntries ?? rowActions} {...rest} />;
+  const withEntries =
+    deal &&
+    ((row: Row) => (
+      <>
+        <EntriesButton service="finance" {...deal(row)} />
+        {rowActions?.(row)}
+      </>
+    ));
+  return <List title={t[title]} empty={t[empty]} columns={named} rowActions={withEntries ?? rowActions} {...rest} />;
 }
 
 /** For a listing whose rows are deals of one kind. */
-export const dealOf = (kind: string) => ({ id }: { id: number }) => ({ kind, number: id });
+export const dealOf =
+  (kind: string) =>
+  ({ id }: { id: number }) => ({ kind, number: id });
 
 export const byId = ({ id }: { id: number }) => id;

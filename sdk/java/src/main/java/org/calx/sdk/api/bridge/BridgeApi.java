@@ -103,4 +103,14 @@ public final class BridgeApi {
                 .with("item_id", itemId)
                 .with("decision", decision);
     }
+
+    /** Lists the entries of a deal that move your money, with your side of each. Optional: number, before_id, count. */
+    public static Request<EntryPage> getEntries(String kind) {
+        return Request.of("private/bridge.get_entries", EntryPage.class).with("kind", kind);
+    }
+
+    /** Lists a deal's entries with all their legs. Optional: number, before_id, count. */
+    public static Request<EntryPage> getFullEntries(String kind) {
+        return Request.of("private/bridge.get_full_entries", EntryPage.class).with("kind", kind);
+    }
 }

@@ -1292,6 +1292,16 @@ public final class GridApi {
                 .with("decision", decision);
     }
 
+    /** Lists the entries of a deal that move your money, with your side of each. Optional: number, before_id, count. */
+    public static Request<EntryPage> getEntries(String kind) {
+        return Request.of("private/grid.get_entries", EntryPage.class).with("kind", kind);
+    }
+
+    /** Lists a deal's entries with all their legs. Optional: number, before_id, count. */
+    public static Request<EntryPage> getFullEntries(String kind) {
+        return Request.of("private/grid.get_full_entries", EntryPage.class).with("kind", kind);
+    }
+
     /** Returns a signed statement of a lease's rent, for the finance service. */
     public static Request<SignedLease> getLeaseStatement(long leaseId) {
         return Request.of("private/grid.get_lease_statement", SignedLease.class).with("lease_id", leaseId);

@@ -1,0 +1,4 @@
+package org.calx.sdk.api.bridge;
+
+/** Generated; the API reference describes its fields. */
+public record EntryPocket(long accountId, String name, String deal) {}
