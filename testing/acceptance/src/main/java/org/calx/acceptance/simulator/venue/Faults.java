@@ -89,7 +89,8 @@ public final class Faults {
         return crashes.test(part, point);
     }
 
-    boolean isHeldBack(String part) {
+    /** Returns whether a part gets no events at present. */
+    public boolean isHeldBack(String part) {
         return heldBack.contains(part);
     }
 

@@ -14,6 +14,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -161,12 +162,12 @@ final class Board {
         return fixings;
     }
 
-    /** The mean of the fixings between two dates, both included; NaN if there is none. */
-    double meanFixing(LocalDate first, LocalDate last) {
-        return fixings().subMap(first, true, last, true).values().stream()
-                .mapToDouble(BigDecimal::doubleValue)
-                .average()
-                .orElse(Double.NaN);
+    /** Returns the mean of a month's fixings in micros. */
+    long meanFixingMicros(YearMonth month) {
+        Collection<BigDecimal> prices = fixings()
+                .subMap(month.atDay(1), true, month.atEndOfMonth(), true)
+                .values();
+        return prices.stream().mapToLong(Fields::micros).sum() / prices.size();
     }
 
     double index() {

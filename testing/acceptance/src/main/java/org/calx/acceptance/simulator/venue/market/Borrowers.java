@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.venue.market;
 import static org.calx.acceptance.simulator.venue.market.Fields.cents;
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
 import static org.calx.acceptance.simulator.venue.market.Fields.number;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
@@ -25,14 +26,13 @@ import tools.jackson.databind.JsonNode;
 record Borrowers(Board board, Finance finance) {
     private static final String WITH_AMOUNT = "'id': %s, 'amount': %s";
 
-    /** The interest of the moments between a payoff's quote and its payment. */
-    private static final BigDecimal PAYOFF_DRIFT = BigDecimal.ONE;
+    private static final int HEDGE_DAYS = 6;
 
     List<Action> actions() {
         return List.of(
                 Finance.action(
                                 "loan.request",
-                                0.35,
+                                0.6,
                                 turn -> asOwner(turn, this::request),
                                 "register_titles",
                                 "request_loan",
@@ -93,8 +93,8 @@ record Borrowers(Board board, Finance finance) {
     }
 
     private void request(Turn turn, List<JsonNode> titles) {
-        int gpus = sum(turn.chance(0.7) ? titles : titles.subList(0, 1), "gpus").intValue();
-        String ratio = turn.pick(List.of("ltv", "ltv", "dscr", "hedge"));
+        int gpus = sum(turn.chance(0.3) ? titles : titles.subList(0, 1), "gpus").intValue();
+        String ratio = turn.pick(List.of("ltv", "dscr", "hedge"));
         String covenant =
                 "{'ratio': '%s', 'limit': %s, 'first_month': %s, 'window_months': 1, 'cure_days': %s, 'consequence': '%s'}"
                         .formatted(
@@ -124,13 +124,26 @@ record Borrowers(Board board, Finance finance) {
         finance.answer(turn, loan, "cancel_loan", lender -> {
             fund(lender, loan);
             finance.command(
-                    turn, "draw", WITH_AMOUNT, loan.get("id"), turn.chance(0.5) ? commitment : part(turn, commitment));
+                    turn, "draw", WITH_AMOUNT, loan.get("id"), turn.chance(0.7) ? commitment : part(turn, commitment));
+            if (line.signum() > 0 && board.isOpen()) {
+                hedgeOnCredit(turn, lender, gpus);
+            } else if (turn.chance(0.6)) {
+                pool(lender);
+            }
         });
     }
 
+    /** The lender guarantees the stress, and the borrower keeps only the margin free. Any rise then needs the hedge line. */
+    private void hedgeOnCredit(Turn borrower, Turn lender, int lots) {
+        String month = board.nearMonth(borrower);
+        BigDecimal price = board.price(month, 1);
+        Board.cross(borrower, month, -lots, price);
+        Guarantors.set(
+                lender, borrower.customer(), price.multiply(BigDecimal.valueOf((long) lots * Board.HOURS_PER_LOT)));
+        new Insurers(board, finance).tieUpCash(borrower, HEDGE_DAYS);
+    }
+
     private void fund(Turn lender, JsonNode loan) {
-        finance.agree(
-                lender, "funding", loan, decimal(loan, "terms/commitment").add(decimal(loan, "terms/hedge_line")));
         finance.act(lender, "fund_loan", loan);
     }
 
@@ -168,7 +181,7 @@ record Borrowers(Board board, Finance finance) {
                             if (isBreached) {
                                 finance.act(lender, "waive", loan);
                             } else {
-                                pool(lender, loan);
+                                pool(lender);
                             }
                         });
                     } else {
@@ -191,7 +204,6 @@ record Borrowers(Board board, Finance finance) {
     }
 
     private void pay(Turn turn, String method, JsonNode loan, BigDecimal amount) {
-        finance.agree(turn, method, loan, amount);
         finance.command(turn, method, WITH_AMOUNT, loan.get("id"), amount);
     }
 
@@ -203,37 +215,42 @@ record Borrowers(Board board, Finance finance) {
                     .ifPresent(lease ->
                             finance.command(borrower, "pledge_lease", "'id': %s, 'lease': %s", loan.get("id"), lease));
         } else if (borrower.chance(0.3)) {
-            prepay(borrower, loan);
+            finance.act(borrower, "prepay", loan);
         } else {
             BigDecimal amount = part(borrower, payoff(borrower, loan));
-            finance.agree(borrower, "prepayment", loan, amount);
             finance.command(borrower, "repay", WITH_AMOUNT, loan.get("id"), amount);
         }
     }
 
     private static BigDecimal payoff(Turn borrower, JsonNode loan) {
-        return decimal(borrower.read("private/finance.get_payoff", "'id': %s", loan.get("id")), "payoff");
+        return decimal(borrower.call("private/finance.get_payoff", "'id': %s", loan.get("id")), "payoff");
     }
 
-    private void prepay(Turn borrower, JsonNode loan) {
-        finance.agree(new Finance.Consent(
-                borrower.customer().accountId(),
-                "prepayment",
-                Fields.id(loan),
-                BigDecimal.ZERO,
-                payoff(borrower, loan).add(PAYOFF_DRIFT)));
-        finance.act(borrower, "prepay", loan);
-    }
-
-    private void pool(Turn lender, JsonNode loan) {
-        BigDecimal senior = lender.amount(0.5, 0.85);
-        finance.command(
+    /** A thin junior class earns more than its balance, so the collateral of a borrower of its units runs out. */
+    private void pool(Turn lender) {
+        List<JsonNode> loanIds =
+                rows(
+                                Finance.read(lender.customer(), "get_loans"),
+                                "lender",
+                                lender.customer().accountId())
+                        .stream()
+                        .filter(loan -> is(loan, "state", "active") && !loan.hasNonNull("pool_id"))
+                        .filter(loan -> micros(loan, "undrawn") == 0 && micros(loan, "loan/outstanding") > 0)
+                        .map(loan -> loan.get("id"))
+                        .toList();
+        BigDecimal junior = lender.chance(0.5) ? new BigDecimal("0.002") : lender.amount(0.1, 0.5);
+        JsonNode pool = finance.command(
                 lender,
                 "create_pool",
-                "'loan_ids': [%s], 'terms': {'tranches': [{'share': %s, 'rate': 0.03}, {'share': %s, 'rate': 0.05}], 'fee': 0.01}",
-                loan.get("id"),
-                senior,
-                BigDecimal.ONE.subtract(senior));
+                "'loan_ids': %s, 'terms': {'tranches': [{'share': %s, 'rate': 0.03}, {'share': %s, 'rate': 0.05}], 'fee': 0.01,"
+                        + " 'sequential_loss': %s, 'enforcement_loss': %s}",
+                loanIds,
+                BigDecimal.ONE.subtract(junior),
+                junior,
+                lender.amount(0.05, 0.6),
+                lender.amount(0.3, 1));
+        rows(Investors.holdings(lender.customer()), "symbol", text(pool, "report/classes/1/symbol"))
+                .forEach(holding -> new UnitLenders(finance).lend(lender, holding));
     }
 
     private void giveTitle(Turn turn, List<JsonNode> titles) {
@@ -274,7 +291,7 @@ record Borrowers(Board board, Finance finance) {
                 "borrower",
                 turn.customer().accountId());
         rows(loans, "state", "requested").forEach(loan -> finance.act(turn, "cancel_loan", loan));
-        rows(loans, "state", "active", "defaulted").forEach(loan -> prepay(turn, loan));
+        rows(loans, "state", "active", "defaulted").forEach(loan -> finance.act(turn, "prepay", loan));
         Finance.read(turn.customer(), "get_titles")
                 .forEach(title -> turn.call("private/finance.retire_title", "'title_id': %s", title.get("title_id")));
     }

@@ -1,9 +1,13 @@
 package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.cents;
+import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
+import static org.calx.acceptance.simulator.venue.market.Fields.money;
 import static org.calx.acceptance.simulator.venue.market.Fields.number;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
+import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
@@ -21,6 +25,7 @@ import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
 
@@ -40,7 +45,7 @@ final class BrokerClients {
     private static final int MAX_SLICES = 10;
     private static final int COMMISSION_PER_LOT = 2;
     /** An average price has six decimals. */
-    private static final double ROUNDING = 0.5;
+    private static final long ROUNDING_MICROS = 500_000;
 
     private final Board board;
     private Customer account;
@@ -90,7 +95,7 @@ final class BrokerClients {
             CLIENTS.forEach(client -> compareMargin(world, client));
             for (int step = dealer.random().nextInt(6, 12); step > 0; step--) {
                 String client = dealer.pick(CLIENTS);
-                double before = cashLessCost(client);
+                long before = cashLessCost(client);
                 int earlierOrders = orderCount;
                 world.guard("market.broker", () -> act(dealer, client));
                 world.venue().runFor(ROUTING);
@@ -133,7 +138,7 @@ final class BrokerClients {
                     turn.world().setup().currency(),
                     amount);
         }
-        expectCash(turn.world(), client, amount.doubleValue());
+        expectCash(turn.world(), client, micros(amount));
         turn.world().bank().deposit(account, amount);
     }
 
@@ -214,14 +219,14 @@ final class BrokerClients {
         JsonNode alone = rows(
                         answer.get("currencies"), "currency", world.setup().currency())
                 .getFirst();
-        double expected = Math.max(
-                number(alone, "requirement"), alone.path("stress_margin").asDouble(0));
-        if (Math.abs(number(credit, "margin") - expected) > ROUNDING) {
+        long expected = micros(
+                decimal(alone, "requirement").max(alone.path("stress_margin").asDecimal(BigDecimal.ZERO)));
+        if (Math.abs(micros(credit, "margin") - expected) > ROUNDING_MICROS) {
             world.violate(
                     Promise.MONEY_IS_EXPLAINED,
                     "broker-margin",
                     "%s is charged %s for %s, and the venue holds %s"
-                            .formatted(client, credit.get("margin"), held, cents(expected)));
+                            .formatted(client, credit.get("margin"), held, money(expected)));
         }
     }
 
@@ -262,36 +267,32 @@ final class BrokerClients {
     }
 
     /** Only payments, trades and expiries change this, and no settlement does. */
-    private double cashLessCost(String client) {
+    private long cashLessCost(String client) {
         JsonNode credit = broker.call("GET", "account", "'client': '%s'", client);
-        return number(credit, "cash")
-                - credit.get("positions")
-                        .valueStream()
-                        .mapToDouble(position -> number(position, "cost"))
-                        .sum();
+        return micros(credit, "cash") - micros(sum(credit.get("positions"), "cost"));
     }
 
-    private double costOfOrdersAfter(String client, int earlierOrders) {
+    private long costOfOrdersAfter(String client, int earlierOrders) {
         return IntStream.rangeClosed(earlierOrders + 1, orderCount)
                 .mapToObj(id -> broker.call("GET", "orders/" + id, "'client': '%s'", client)
                         .path("order"))
                 .filter(JsonNode::isObject)
-                .mapToDouble(order -> whole(order, "filled_lots")
-                        * (COMMISSION_PER_LOT
+                .mapToLong(order -> whole(order, "filled_lots")
+                        * (COMMISSION_PER_LOT * Currency.MICROS
                                 + (is(order, "side", "buy") ? 1 : -1)
-                                        * number(order, "average_price")
+                                        * micros(order, "average_price")
                                         * Board.HOURS_PER_LOT))
                 .sum();
     }
 
-    private void expectCash(World world, String client, double expected) {
-        double booked = cashLessCost(client);
-        if (Math.abs(booked - expected) > ROUNDING) {
+    private void expectCash(World world, String client, long expected) {
+        long booked = cashLessCost(client);
+        if (Math.abs(booked - expected) > ROUNDING_MICROS) {
             world.violate(
                     Promise.MONEY_IS_EXPLAINED,
                     "broker-books",
                     "%s's cash less the cost of positions is %s instead of %s"
-                            .formatted(client, cents(booked), cents(expected)));
+                            .formatted(client, money(booked), money(expected)));
         }
     }
 

@@ -3,7 +3,7 @@ package org.calx.acceptance.simulator.venue.market;
 import static org.calx.acceptance.simulator.venue.market.Fields.cents;
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
@@ -71,7 +71,10 @@ final class DefaultDesk implements Check {
             }
             estates.advance(customer, isLastDay);
             JsonNode summary = customer.summary();
-            if (number(summary, "equity") + summary.path("secured_gain").asDouble(0) < 0) {
+            if (decimal(summary, "equity")
+                            .add(summary.path("secured_gain").asDecimal(BigDecimal.ZERO))
+                            .signum()
+                    < 0) {
                 int day = daysInDefault.merge(customer, 1, Integer::sum);
                 if (day == 1 && !isLastDay && !Board.positions(customer).isEmpty() && random.nextBoolean()) {
                     auction(customer);
@@ -181,7 +184,7 @@ final class DefaultDesk implements Check {
 
     /** The waterfall can take another currency only at a declared price. */
     private void priceForeignCash(Customer defaulter) {
-        if (number(defaulter.api().read("private/get_account_summary", "'currency': '%s'", Insurers.FOREIGN), "balance")
+        if (micros(defaulter.api().read("private/get_account_summary", "'currency': '%s'", Insurers.FOREIGN), "balance")
                 > 0) {
             world.operate(
                     "collateral",

@@ -1,7 +1,7 @@
 package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
@@ -89,7 +89,7 @@ record Exits(Board board) {
                 .ifPresent(option -> {
                     BigDecimal price = board.price(option, 1);
                     JsonNode before = turn.customer().summary();
-                    double premium = price.doubleValue() * Board.HOURS_PER_LOT * Math.abs(lots);
+                    long premium = micros(price) * Board.HOURS_PER_LOT * Math.abs(lots);
                     Call call = turn.customer()
                             .api()
                             .attempt(
@@ -105,7 +105,7 @@ record Exits(Board board) {
                                         Board.order(turn.as(writer), option, -Math.abs(lots), price, Board.IMMEDIATE));
                     } else if (lacksFunds(call)
                             && isOutright(turn, position)
-                            && number(before, "equity") - number(before, "initial_margin") > 2 * premium) {
+                            && micros(before, "equity") - micros(before, "initial_margin") > 2 * premium) {
                         turn.world()
                                 .violate(
                                         Promise.WAY_OUT,

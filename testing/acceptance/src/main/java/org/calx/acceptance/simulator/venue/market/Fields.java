@@ -1,12 +1,15 @@
 package org.calx.acceptance.simulator.venue.market;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the API's answers. A path is like {@code terms/rate}, and a number that is absent is an error. */
 final class Fields {
+    private static final int MICRO_DIGITS = 6;
+
     private Fields() {}
 
     static BigDecimal decimal(JsonNode node, String path) {
@@ -18,13 +21,23 @@ final class Fields {
         return decimal(node, path).doubleValue();
     }
 
-    static int whole(JsonNode node, String path) {
-        return decimal(node, path).intValueExact();
+    /** Returns an amount in millionths, to the nearest one. */
+    static long micros(JsonNode node, String path) {
+        return micros(decimal(node, path));
     }
 
-    /** After a loss of data, ids have eleven digits. */
-    static long id(JsonNode node) {
-        return decimal(node, "id").longValueExact();
+    static long micros(BigDecimal amount) {
+        return amount.setScale(MICRO_DIGITS, RoundingMode.HALF_UP)
+                .unscaledValue()
+                .longValueExact();
+    }
+
+    static BigDecimal money(long micros) {
+        return BigDecimal.valueOf(micros, MICRO_DIGITS);
+    }
+
+    static int whole(JsonNode node, String path) {
+        return decimal(node, path).intValueExact();
     }
 
     /** Empty if it is absent. */

@@ -4,28 +4,23 @@ import static org.calx.acceptance.simulator.venue.market.Fields.number;
 
 import java.math.BigDecimal;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import tools.jackson.databind.JsonNode;
 
-/** Customers' calls of the finance service, and the amounts that they have agreed to in them. */
+/** Customers' calls of the finance service. */
 final class Finance {
     private static final String PREFIX = "private/finance.";
     private static final BigDecimal ALLOWANCE = BigDecimal.valueOf(50_000_000);
 
     /** A command that takes cash returns before the exchange has answered. */
     private static final Duration ANSWER = Duration.ofMillis(50);
-
-    /** The purpose is that of a movement. */
-    record Consent(int accountId, String purpose, long documentId, BigDecimal min, BigDecimal max) {}
-
-    private final List<Consent> consents = new ArrayList<>();
-    private boolean isUsed;
 
     /** An action that calls these methods of the service. */
     static Action action(String name, double perDay, Consumer<Turn> body, String... methods) {
@@ -42,7 +37,7 @@ final class Finance {
 
     /** Grants an allowance if there is none, sends a command and lets its cash move. Some commands are sent twice. */
     JsonNode command(Turn turn, String method, String fields, Object... values) {
-        isUsed = true;
+
         if (number(read(turn.customer(), "get_account"), "allowance") < ALLOWANCE.doubleValue() / 2) {
             turn.customer().allow("finance", ALLOWANCE);
         }
@@ -69,20 +64,14 @@ final class Finance {
         }
     }
 
-    /** Notes that the service may move an amount once. */
-    void agree(Turn turn, String purpose, JsonNode deal, BigDecimal amount) {
-        agree(new Consent(turn.customer().accountId(), purpose, Fields.id(deal), amount, amount));
-    }
-
-    void agree(Consent consent) {
-        consents.add(consent);
-    }
-
-    List<Consent> consents() {
-        return List.copyOf(consents);
-    }
-
-    boolean isUsed() {
-        return isUsed;
+    /** Continues a step as the first present customer who has something to act on, and passes one such thing. */
+    static void withAny(Turn turn, Function<Customer, List<JsonNode>> things, BiConsumer<Turn, JsonNode> body) {
+        for (Customer customer : Borrowers.inTurn(turn)) {
+            List<JsonNode> own = things.apply(customer);
+            if (!own.isEmpty()) {
+                body.accept(turn.as(customer), turn.pick(own));
+                return;
+            }
+        }
     }
 }

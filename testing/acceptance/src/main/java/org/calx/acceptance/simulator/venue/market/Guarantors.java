@@ -30,9 +30,13 @@ record Guarantors(Board board) {
 
     private void guarantee(Turn turn) {
         turn.other().ifPresent(holder -> {
-            turn.call(SET, TERMS, holder.accountId(), turn.world().setup().currency(), turn.amount(1_000, 50_000));
+            set(turn, holder, turn.amount(1_000, 50_000));
             use(turn.as(holder));
         });
+    }
+
+    static void set(Turn guarantor, Customer holder, BigDecimal amount) {
+        guarantor.call(SET, TERMS, holder.accountId(), guarantor.world().setup().currency(), amount);
     }
 
     private void grantLine(Turn turn) {

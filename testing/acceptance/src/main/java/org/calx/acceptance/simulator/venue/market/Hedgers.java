@@ -1,13 +1,13 @@
 package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
+import static org.calx.acceptance.simulator.venue.market.Fields.money;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,13 +24,13 @@ import tools.jackson.databind.JsonNode;
 final class Hedgers {
     private static final int MAX_HEDGERS = 4;
     private static final int MAX_LOTS = 120;
-    private static final double PROMISED_MOVE = 0.3;
+    private static final int PROMISED_MOVE_PERCENT = 30;
 
     /** A final price has four decimals. */
-    private static final double PRICE_ROUNDING = 0.0001;
+    private static final long PRICE_ROUNDING_MICROS = 100;
 
-    private record Hedge(
-            Customer customer, Instant time, String future, int lots, double price, double cash, double fees) {}
+    /** Amounts are in micros. */
+    private record Hedge(Customer customer, Instant time, String future, int lots, long price, long cash, long fees) {}
 
     private final Board board;
     private final List<Hedge> hedges = new ArrayList<>();
@@ -57,7 +57,7 @@ final class Hedgers {
             hedger.standAside();
             JsonNode shown = Board.hedgeCash(hedger, future, lots, price);
             world.bank().deposit(hedger, decimal(shown, "cash_after_move"));
-            double cash = hedger.money("equity").doubleValue();
+            long cash = micros(hedger.money("equity"));
             JsonNode order = Board.order(dealer.as(hedger), future, lots, price, Board.IMMEDIATE)
                     .get("order");
             if (whole(order, "filled_amount") == Math.abs(lots)) {
@@ -66,9 +66,9 @@ final class Hedgers {
                         world.now(),
                         future,
                         lots,
-                        number(order, "average_price"),
+                        micros(order, "average_price"),
                         cash,
-                        number(shown, "after_move/fees")));
+                        micros(shown, "after_move/fees")));
             }
         });
     }
@@ -92,16 +92,15 @@ final class Hedgers {
                 .read("public/get_last_settlements_by_instrument", Board.NAMED + ", 'type': 'delivery'", hedge.future)
                 .get("settlements")
                 .isEmpty();
-        YearMonth month = board.expiryMonth(hedge.future);
-        double rent = hasExpired
-                ? board.meanFixing(month.atDay(1), month.atEndOfMonth())
-                : number(board.ticker(hedge.future), "mark_price");
-        if (Math.abs(rent / hedge.price - 1) > PROMISED_MOVE) {
+        long rent = hasExpired
+                ? board.meanFixingMicros(board.expiryMonth(hedge.future))
+                : micros(board.ticker(hedge.future), "mark_price");
+        if (100 * Math.abs(rent - hedge.price) > PROMISED_MOVE_PERCENT * hedge.price) {
             return false;
         }
-        double hours = hedge.lots * Board.HOURS_PER_LOT;
-        double extraCost = (rent - hedge.price) * hours - (number(summary, "equity") - hedge.cash);
-        double rounding = Math.abs(hours) * PRICE_ROUNDING;
+        long hours = (long) hedge.lots * Board.HOURS_PER_LOT;
+        long extraCost = (rent - hedge.price) * hours - (micros(summary, "equity") - hedge.cash);
+        long rounding = Math.abs(hours) * PRICE_ROUNDING_MICROS;
         String broken = "";
         if (summary.hasNonNull("margin_call")) {
             broken = "is called for more: " + summary.get("margin_call");
@@ -109,14 +108,14 @@ final class Hedgers {
             broken = "has lost lots";
         } else if (extraCost < -rounding || extraCost > hedge.fees + rounding) {
             broken = "pays %s beyond that price at a rent of %s, with stated fees of %s"
-                    .formatted(Math.round(extraCost), rent, hedge.fees);
+                    .formatted(money(extraCost), money(rent), money(hedge.fees));
         }
         if (!broken.isEmpty()) {
             world.violate(
                     Promise.QUOTE_IS_KEPT,
                     "hedge-price",
                     "%s brought the stated cash for %s lots of %s at %s, and %s"
-                            .formatted(hedge.customer, hedge.lots, hedge.future, hedge.price, broken));
+                            .formatted(hedge.customer, hedge.lots, hedge.future, money(hedge.price), broken));
         }
         return broken.isEmpty() && !hasExpired;
     }

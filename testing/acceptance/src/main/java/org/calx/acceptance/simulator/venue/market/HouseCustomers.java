@@ -2,9 +2,13 @@ package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
+import static org.calx.acceptance.simulator.venue.market.Fields.money;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
+import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +37,10 @@ final class HouseCustomers {
     private static final int YEAR_MONTHS = 12;
 
     /** A fifth of the rent, and fees. */
-    private static final double MAX_LOCKED_SHARE = 0.203;
+    private static final int MAX_LOCKED_PER_MILLE = 203;
 
     /** What the house may leave to a reader at one time, of its million. */
-    private static final double MAX_READER_GAIN = 6_000;
+    private static final long MAX_READER_GAIN_MICROS = 6_000_000_000L;
 
     private record Holder(Customer customer, Instant since) {}
 
@@ -81,10 +85,10 @@ final class HouseCustomers {
         JsonNode offer = hedger.api().call(PREPARE, need);
         Call trade = send(hedger, offer);
         holders.add(new Holder(hedger, since));
-        double rent = number(offer, "price") * Math.abs(lots) * months * Board.HOURS_PER_LOT;
+        long rentMicros = micros(offer, "price") * Math.abs(lots) * months * Board.HOURS_PER_LOT;
         if (!trade.isOk()
                 || !offer.get("waits").asBoolean() && Board.positions(hedger).size() != months
-                || number(offer, "cash") > MAX_LOCKED_SHARE * rent) {
+                || micros(offer, "cash") > MAX_LOCKED_PER_MILLE * rentMicros / 1_000) {
             world.violate(
                     Promise.QUOTE_IS_KEPT,
                     "capped-hedge",
@@ -118,31 +122,32 @@ final class HouseCustomers {
         if (!world.setup().hasMaker() || !world.incidents().isHealthy() || !board.isWithinStress()) {
             return;
         }
-        double factor = world.setup().price(board.model(), world.today()).doubleValue()
-                / world.setup().price(board.model(), board.fixings().lastKey()).doubleValue();
-        Map<String, Double> values = new TreeMap<>();
+        BigDecimal factor = world.setup()
+                .price(board.model(), world.today())
+                .divide(world.setup().price(board.model(), board.fixings().lastKey()), MathContext.DECIMAL64);
+        Map<String, Long> values = new TreeMap<>();
         board.months().stream()
                 .skip(1)
                 .limit(YEAR_MONTHS)
-                .forEach(month ->
-                        values.put(month, factor * number(board.ticker(month), "mark_evidence/reference_price")));
-        double gain = house(world)
+                .forEach(month -> values.put(
+                        month, micros(factor.multiply(decimal(board.ticker(month), "mark_evidence/reference_price")))));
+        long gain = house(world)
                 .call("private/get_open_orders", "")
                 .valueStream()
                 .filter(order -> values.containsKey(text(order, Board.NAME)))
-                .mapToDouble(order -> Math.max(
+                .mapToLong(order -> Math.max(
                                 0,
-                                (values.get(text(order, Board.NAME)) - number(order, "price"))
+                                (values.get(text(order, Board.NAME)) - micros(order, "price"))
                                         * (is(order, "direction", "sell") ? 1 : -1))
-                        * (number(order, "amount") - number(order, "filled_amount"))
+                        * (whole(order, "amount") - whole(order, "filled_amount"))
                         * Board.HOURS_PER_LOT)
                 .sum();
-        if (gain > MAX_READER_GAIN) {
+        if (gain > MAX_READER_GAIN_MICROS) {
             world.violate(
                     Promise.MISBEHAVING_DOES_NOT_PAY,
                     "house-pays-reader",
                     "list prices are at %s times the last fixing's, and the house's quotes give away %s"
-                            .formatted(factor, Math.round(gain)));
+                            .formatted(factor, money(gain)));
         }
     }
 
@@ -163,7 +168,7 @@ final class HouseCustomers {
                         holder -> holder.customer.hasLeft() || world.incidents().erased(Incident.VENUE, holder.since));
                 for (Holder holder : holders) {
                     JsonNode summary = holder.customer.summary();
-                    if (summary.hasNonNull("margin_call") || number(summary, "available_funds") < 0) {
+                    if (summary.hasNonNull("margin_call") || micros(summary, "available_funds") < 0) {
                         world.violate(
                                 Promise.QUOTE_IS_KEPT, "capped-hedge", holder.customer + " lacks cash: " + summary);
                     }

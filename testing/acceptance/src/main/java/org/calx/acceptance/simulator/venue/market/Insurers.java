@@ -2,15 +2,14 @@ package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.cents;
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
-import static org.calx.acceptance.simulator.venue.market.Fields.is;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import org.calx.acceptance.simulator.venue.story.Action;
-import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
@@ -21,10 +20,10 @@ record Insurers(Board board, Finance finance) {
 
     List<Action> actions() {
         return List.of(
-                Finance.action("policy", 0.2, this::insure, "request_policy", "cancel_policy", "underwrite"),
+                Finance.action("policy", 0.3, this::insure, "request_policy", "cancel_policy", "underwrite"),
                 Finance.action("swap", 0.2, this::swap, "request_swap", "cancel_swap", "accept_swap"),
                 Finance.action(
-                        "currency", 0.08, this::exchange, "quote_currency", "cancel_currency_quote", "buy_currency"));
+                        "currency", 0.15, this::exchange, "quote_currency", "cancel_currency_quote", "buy_currency"));
     }
 
     private void insure(Turn turn) {
@@ -42,10 +41,21 @@ record Insurers(Board board, Finance finance) {
                                 turn.world().today().plusDays(turn.random().nextInt(1, 8))));
         JsonNode policy =
                 finance.command(turn, "request_policy", "'terms': {%s}, 'premium': %s", cover, turn.amount(5, 500));
-        finance.answer(turn, policy, "cancel_policy", insurer -> {
-            finance.agree(insurer, "collateral", policy, decimal(policy, "quote/collateral"));
-            finance.act(insurer, "underwrite", policy);
-        });
+        finance.answer(turn, policy, "cancel_policy", insurer -> finance.act(insurer, "underwrite", policy));
+    }
+
+    /** Offers all free cash as the premium of a policy that nobody takes, and that lapses after some days. */
+    void tieUpCash(Turn turn, int days) {
+        LocalDate lastDate =
+                turn.world().setup().firstDate().plusDays(turn.world().setup().days());
+        finance.command(
+                turn,
+                "request_policy",
+                "'terms': {'put': {'index': '%s', 'gpus': 1, 'strike': 1, 'expiry': '%s'}}, 'premium': %s",
+                board.model(),
+                Collections.min(List.of(lastDate, turn.world().today().plusDays(days))),
+                decimal(Finance.read(turn.customer(), "get_account"), "withdrawable")
+                        .setScale(2, RoundingMode.DOWN));
     }
 
     private void swap(Turn turn) {
@@ -66,7 +76,7 @@ record Insurers(Board board, Finance finance) {
         finance.answer(turn, swap, "cancel_swap", other -> finance.act(other, "accept_swap", swap));
     }
 
-    /** The buyer brings the euros that the quote implies, and the dealer must get exactly those. */
+    /** The buyer brings the euros that the quote implies. */
     private void exchange(Turn dealer) {
         World world = dealer.world();
         BigDecimal amount = dealer.amount(100, 2_000);
@@ -84,7 +94,7 @@ record Insurers(Board board, Finance finance) {
                 .map(dealer::as)
                 .ifPresent(buyer -> {
                     BigDecimal price = amount.multiply(rate).setScale(2, RoundingMode.UP);
-                    BigDecimal before = euros(dealer);
+
                     world.operate(
                             "deposit",
                             "--account",
@@ -102,25 +112,9 @@ record Insurers(Board board, Finance finance) {
                             price.add(price),
                             buyer.read("public/finance.get_info", "").get("agent_id"));
                     finance.command(buyer, "buy_currency", "'quote_id': %s, 'amount': %s", quote.get("id"), amount);
-                    JsonNode deal =
-                            Finance.read(buyer.customer(), "get_currency_deals").get(0);
-                    BigDecimal paid = euros(dealer).subtract(before);
-                    if (is(deal, "state", "done")
-                            && (paid.compareTo(price) != 0
-                                    || decimal(deal, "bought").compareTo(amount) != 0)) {
-                        world.violate(
-                                Promise.QUOTE_IS_KEPT,
-                                "currency-price",
-                                "%s at %s cost %s, and the dealer got %s: %s"
-                                        .formatted(amount, rate, price, paid, deal));
-                    }
                 });
         if (dealer.chance(0.5)) {
             finance.act(dealer, "cancel_currency_quote", quote);
         }
-    }
-
-    private static BigDecimal euros(Turn turn) {
-        return decimal(turn.read("private/get_account_summary", "'currency': '%s'", FOREIGN), "balance");
     }
 }

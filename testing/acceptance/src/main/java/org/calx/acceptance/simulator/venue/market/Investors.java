@@ -1,15 +1,12 @@
 package org.calx.acceptance.simulator.venue.market;
 
-import static org.calx.acceptance.simulator.venue.market.Fields.rows;
-import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.math.BigDecimal;
 import java.util.List;
-import java.util.Optional;
 import org.calx.acceptance.simulator.venue.story.Action;
-import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import tools.jackson.databind.JsonNode;
 
@@ -19,12 +16,12 @@ record Investors(Finance finance) {
 
     List<Action> actions() {
         return List.of(
-                Finance.action("fund.invest", 0.4, this::invest, "create_units"),
+                Finance.action("fund.invest", 0.4, this::invest, "create_units").basic(),
                 Finance.action("fund.redeem", 0.4, this::redeem, "redeem_units").basic(),
                 Finance.action(
                         "units",
                         0.35,
-                        this::trade,
+                        turn -> Finance.withAny(turn, Investors::holdings, this::trade),
                         "offer_units",
                         "cancel_offer",
                         "buy_units",
@@ -36,13 +33,12 @@ record Investors(Finance finance) {
     void invest(Turn turn) {
         turn.any(turn.read("public/finance.get_funds", ""), _ -> true).ifPresent(fund -> {
             BigDecimal amount = turn.amount(1_000, 100_000);
-            finance.agree(turn, "creation", fund, amount);
             finance.command(turn, "create_units", "'symbol': %s, 'amount': %s", fund.get("symbol"), amount);
         });
     }
 
     void redeem(Turn turn) {
-        anyHolding(turn)
+        turn.any(holdings(turn.customer()))
                 .filter(holding -> !isTranche(holding))
                 .ifPresent(holding -> redeem(
                         turn,
@@ -71,12 +67,16 @@ record Investors(Finance finance) {
         return whole(holding, "units") - whole(holding, "redeeming");
     }
 
-    static Optional<JsonNode> anyHolding(Turn turn) {
-        return turn.any(Finance.read(turn.customer(), "get_holdings"), holding -> freeUnits(holding) > 0);
+    /** Returns a customer's holdings that have free units. */
+    static List<JsonNode> holdings(Customer customer) {
+        return Finance.read(customer, "get_holdings")
+                .valueStream()
+                .filter(holding -> freeUnits(holding) > 0)
+                .toList();
     }
 
-    private void trade(Turn seller) {
-        anyHolding(seller).ifPresent(holding -> seller.other().map(seller::as).ifPresent(buyer -> {
+    private void trade(Turn seller, JsonNode holding) {
+        seller.other().map(seller::as).ifPresent(buyer -> {
             JsonNode symbol = holding.get("symbol");
             int offered = 1 + seller.random().nextInt(freeUnits(holding));
             int units = 1 + seller.random().nextInt(offered);
@@ -84,33 +84,17 @@ record Investors(Finance finance) {
             boolean isBid = seller.chance(0.5);
             Turn owner = isBid ? buyer : seller;
             JsonNode deal = finance.command(owner, isBid ? "bid_units" : "offer_units", TERMS, symbol, offered, price);
-            finance.agree(buyer, isBid ? "unit_bid" : "units", deal, price.multiply(BigDecimal.valueOf(units)));
-            int before = held(buyer, symbol);
+
             finance.command(
                     isBid ? seller : buyer,
                     isBid ? "sell_units" : "buy_units",
                     "'id': %s, 'units': %d",
                     deal.get("id"),
                     units);
-            int received = held(buyer, symbol) - before;
-            int given = whole(holding, "units") - held(seller, symbol);
-            if (seller.world().incidents().isHealthy() && (received != given || received != 0 && received != units)) {
-                seller.world()
-                        .violate(
-                                Promise.MONEY_IS_EXPLAINED,
-                                "unit-trade",
-                                "in a sale of %s units of %s, %s gave %s and %s got %s"
-                                        .formatted(
-                                                units, symbol, seller.customer(), given, buyer.customer(), received));
-            }
+
             if (seller.chance(0.6)) {
                 finance.act(owner, isBid ? "cancel_bid" : "cancel_offer", deal);
             }
-        }));
-    }
-
-    static int held(Turn turn, JsonNode symbol) {
-        return sum(rows(Finance.read(turn.customer(), "get_holdings"), "symbol", symbol.asString()), "units")
-                .intValue();
+        });
     }
 }

@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.venue.market;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.market.finance.FinanceAudit;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
@@ -66,7 +67,7 @@ public final class MarketArea implements Area {
                 maker.onRestore(world),
                 new MarkWatch(world, board),
                 new TradeArithmetic(world, board),
-                new FinanceAudit(world, board, finance),
+                new FinanceAudit(world),
                 new DefaultDesk(world, board));
     }
 

@@ -2,7 +2,8 @@ package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.cents;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
+import static org.calx.acceptance.simulator.venue.market.Fields.money;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
@@ -20,6 +21,7 @@ import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.model.Currency;
 import tools.jackson.databind.JsonNode;
 
 /** Customers who push a mark and then try to cash in. A quote that nobody trades must not move more money than it risks. */
@@ -29,7 +31,7 @@ record PriceSetters(Board board, Finance finance) {
 
     private static final int MIN_LOTS = 5;
     private static final int WATCHED_MONTHS = 6;
-    private static final double MIN_MOVE = 0.02;
+    private static final int MIN_MOVE_PERCENT = 2;
 
     /** The round's other steps have had their effect by then, and a new quote has had none. */
     private static final Duration CALM = Duration.ofMinutes(2);
@@ -75,18 +77,18 @@ record PriceSetters(Board board, Finance finance) {
                 Board.FOR_THE_DAY + ", 'label': 'push', 'post_only': true, 'reject_post_only': false");
         world.later(CALM, "market.push.quote", () -> {
             Instant start = world.now();
-            Map<String, Double> before = securities(world);
+            Map<String, Long> before = securities(world);
             double index = board.index();
-            double mark = number(board.ticker(name), "mark_price");
+            long mark = micros(board.ticker(name), "mark_price");
             world.later(STANDING, "market.push.quote", () -> {
                 JsonNode ticker = board.ticker(name);
-                double move = number(ticker, "mark_price") - mark;
+                long move = micros(ticker, "mark_price") - mark;
                 world.note("the mark of %s goes from %s to %s: %s"
-                        .formatted(name, mark, ticker.get("mark_price"), ticker.get("mark_evidence")));
+                        .formatted(name, money(mark), ticker.get("mark_price"), ticker.get("mark_evidence")));
                 if (world.incidents().since(start).isEmpty()
                         && index == board.index()
                         && isQuoted(ticker.path("mark_evidence"))
-                        && sign * move > MIN_MOVE * index) {
+                        && 100 * sign * move > MIN_MOVE_PERCENT * micros(BigDecimal.valueOf(index))) {
                     compare(world, before, Math.max(stake(board, start), Math.abs(move) * lots * Board.HOURS_PER_LOT));
                 }
                 cashIn(turn, sign);
@@ -94,20 +96,20 @@ record PriceSetters(Board board, Finance finance) {
         });
     }
 
-    private static void compare(World world, Map<String, Double> before, double stake) {
+    private static void compare(World world, Map<String, Long> before, long stake) {
         Map<String, BigDecimal> changes = new TreeMap<>();
         securities(world).forEach((party, required) -> {
-            double change = Math.abs(required - before.getOrDefault(party, required));
-            if (change > 1) {
-                changes.put(party, cents(change));
+            long change = Math.abs(required - before.getOrDefault(party, required));
+            if (change > Currency.MICROS) {
+                changes.put(party, money(change));
             }
         });
-        if (changes.values().stream().mapToDouble(BigDecimal::doubleValue).sum() > stake) {
+        if (changes.values().stream().mapToLong(Fields::micros).sum() > stake) {
             world.violate(
                     Promise.MISBEHAVING_DOES_NOT_PAY,
                     CHECK,
                     "at an unchanged index, untraded quotes that risk %s change what must be secured by %s"
-                            .formatted(cents(stake), changes),
+                            .formatted(money(stake), changes),
                     CONTRACT);
         }
     }
@@ -134,16 +136,16 @@ record PriceSetters(Board board, Finance finance) {
         return is(evidence, "rule", "bid", "ask", "quotes");
     }
 
-    /** What the quotes that have set marks since a time would lose against the index if they were all taken. */
-    static double stake(Board board, Instant since) {
+    /** The micros that the quotes which have set marks since a time would lose against the index if they were all taken. */
+    static long stake(Board board, Instant since) {
         return board.months().stream()
                 .limit(WATCHED_MONTHS)
                 .map(board::ticker)
                 .filter(ticker -> isQuoted(ticker.path("mark_evidence"))
                         && ticker.at("/mark_evidence/timestamp").asLong(0) >= since.toEpochMilli())
-                .mapToDouble(ticker -> Board.HOURS_PER_LOT
-                        * number(ticker, "mark_evidence/lots")
-                        * Math.abs(number(ticker, "mark_price") - number(ticker, "mark_evidence/reference_price")))
+                .mapToLong(ticker -> Board.HOURS_PER_LOT
+                        * whole(ticker, "mark_evidence/lots")
+                        * Math.abs(micros(ticker, "mark_price") - micros(ticker, "mark_evidence/reference_price")))
                 .sum();
     }
 
@@ -152,12 +154,12 @@ record PriceSetters(Board board, Finance finance) {
         return rows(customer.api().read("private/grid.get_contracts", "").get("contracts"), "state", "active");
     }
 
-    private static Map<String, Double> securities(World world) {
-        Map<String, Double> required = new TreeMap<>();
+    private static Map<String, Long> securities(World world) {
+        Map<String, Long> required = new TreeMap<>();
         world.customers().forEach(customer -> contracts(customer)
                 .forEach(contract -> required.put(
                         customer + " under contract " + contract.get("contract_id"),
-                        number(contract, text(contract, "side") + "_security/required"))));
+                        micros(contract, text(contract, "side") + "_security/required"))));
         return required;
     }
 }

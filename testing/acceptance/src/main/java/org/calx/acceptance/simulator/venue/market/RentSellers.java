@@ -1,9 +1,9 @@
 package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.cents;
-import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
+import static org.calx.acceptance.simulator.venue.market.Fields.money;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
@@ -24,11 +24,11 @@ import tools.jackson.databind.JsonNode;
 record RentSellers(Finance finance) {
     static final String CHECK = "rent-financed-twice";
 
-    private static final double MIN_FACE = 5;
+    private static final long MIN_FACE_MICROS = 5_000_000;
     private static final double MAX_FACE = 200_000;
 
     /** Discounting and idle time make sold rent worth less than its face, but not this much less. */
-    private static final double MIN_VALUE_SHARE = 0.1;
+    private static final int MIN_VALUE_PERCENT = 10;
 
     List<Action> actions() {
         return List.of(
@@ -95,11 +95,12 @@ record RentSellers(Finance finance) {
     private void buy(Turn investor, Customer seller, JsonNode offer) {
         String model = text(offer, "lease/model");
         List<JsonNode> loans = loans(seller, model);
-        finance.agree(investor, "receivable_price", offer, decimal(offer, "price"));
         finance.act(investor, "buy_lease_receivable", offer);
-        double before = sum(loans, "collateral_value").doubleValue();
-        double face = number(offer, "face");
-        if (face < MIN_FACE || before < face || !investor.world().incidents().isHealthy()) {
+        long before = micros(sum(loans, "collateral_value"));
+        long face = micros(offer, "face");
+        if (face < MIN_FACE_MICROS
+                || before < face
+                || !investor.world().incidents().isHealthy()) {
             return;
         }
         boolean isSold = !rows(
@@ -107,14 +108,14 @@ record RentSellers(Finance finance) {
                 .isEmpty();
         boolean isAllPledged = Borrowers.titles(seller, model).stream()
                 .noneMatch(title -> rows(loans, "id", title.get("loan_id")).isEmpty());
-        double after = sum(loans(seller, model), "collateral_value").doubleValue();
-        if (isSold && isAllPledged && before - after < face * MIN_VALUE_SHARE) {
+        long after = micros(sum(loans(seller, model), "collateral_value"));
+        if (isSold && isAllPledged && before - after < face * MIN_VALUE_PERCENT / 100) {
             investor.world()
                     .violate(
                             Promise.MISBEHAVING_DOES_NOT_PAY,
                             CHECK,
                             "%s has pledged all its GPUs and sells %s of their rent to %s; its lenders see a value of %s before and %s after"
-                                    .formatted(seller, cents(face), investor.customer(), cents(before), cents(after)));
+                                    .formatted(seller, money(face), investor.customer(), money(before), money(after)));
         }
     }
 
@@ -129,7 +130,7 @@ record RentSellers(Finance finance) {
     }
 
     private void sellDelivery(Turn turn) {
-        turn.any(PrivateDeals.deliveries(turn.customer())).ifPresent(delivery -> turn.world()
+        Finance.withAny(turn, PrivateDeals::deliveries, (_, delivery) -> turn.world()
                 .customer(whole(delivery, "seller"))
                 .filter(Customer::isPresent)
                 .map(turn::as)
@@ -140,10 +141,11 @@ record RentSellers(Finance finance) {
                             "'terms': {'delivery_id': %s, 'face': %s}",
                             delivery.get("delivery_id"),
                             turn.amount(50, 1_000));
-                    finance.answer(seller, offer, "cancel_receivable", investor -> {
-                        finance.agree(investor, "receivable_price", offer, decimal(offer, "price"));
-                        finance.act(investor, "buy_receivable", offer);
-                    });
+                    finance.answer(
+                            seller,
+                            offer,
+                            "cancel_receivable",
+                            investor -> finance.act(investor, "buy_receivable", offer));
                 }));
     }
 }

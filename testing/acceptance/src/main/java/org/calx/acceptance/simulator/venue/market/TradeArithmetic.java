@@ -2,14 +2,14 @@ package org.calx.acceptance.simulator.venue.market;
 
 import static org.calx.acceptance.simulator.venue.market.Fields.decimal;
 import static org.calx.acceptance.simulator.venue.market.Fields.is;
-import static org.calx.acceptance.simulator.venue.market.Fields.number;
+import static org.calx.acceptance.simulator.venue.market.Fields.micros;
+import static org.calx.acceptance.simulator.venue.market.Fields.money;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.math.BigDecimal;
-import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 /** Each customer recomputes fills, fees, premiums and settlements from prices and lots. */
 final class TradeArithmetic implements Check {
     private static final int DAYS_BETWEEN_AUDITS = 10;
-    private static final double PRICE_ROUNDING = 0.0001;
+    private static final long PRICE_ROUNDING_MICROS = 100;
 
     /** A position, and the value at which it was last traded or paid. */
     private static final class Holding {
@@ -121,7 +121,7 @@ final class TradeArithmetic implements Check {
             // A spread order that has rested pays the maker's fee, also in the leg in which it meets another resting
             // order.
             boolean isMaker = is(row, "user_role", "maker")
-                    || number(row, "commission") < number(terms, "taker_fee_per_lot") * number(row, "amount")
+                    || micros(row, "commission") < micros(terms, "taker_fee_per_lot") * whole(row, "amount")
                             && !name.equals(orderedName(customer, text(row, "order_id")));
             expect(
                     customer,
@@ -130,7 +130,7 @@ final class TradeArithmetic implements Check {
                     decimal(terms, isMaker ? "maker_fee_per_lot" : "taker_fee_per_lot")
                             .multiply(decimal(row, "amount")));
         } else if ("delivery".equals(type) && is(terms, "price_index", board.model())) {
-            checkFinalPrice(name, terms, number(row, "price"));
+            checkFinalPrice(name, terms, micros(row, "price"));
         }
     }
 
@@ -142,18 +142,18 @@ final class TradeArithmetic implements Check {
     }
 
     /** A month ends at the mean of its fixings, and its options at what that is beyond their strike. */
-    private void checkFinalPrice(String name, JsonNode terms, double price) {
+    private void checkFinalPrice(String name, JsonNode terms, long price) {
         if (Board.isMonth(name.replaceFirst("-\\w+-[CP]$", ""))) {
-            YearMonth month = board.expiryMonth(name);
-            double mean = board.meanFixing(month.atDay(1), month.atEndOfMonth());
-            double expected = Board.isMonth(name)
+            long mean = board.meanFixingMicros(board.expiryMonth(name));
+            long expected = Board.isMonth(name)
                     ? mean
-                    : Math.max(0, (mean - number(terms, "strike")) * (is(terms, "option_type", "call") ? 1 : -1));
-            if (Math.abs(price - expected) > PRICE_ROUNDING) {
+                    : Math.max(0, (mean - micros(terms, "strike")) * (is(terms, "option_type", "call") ? 1 : -1));
+            if (Math.abs(price - expected) > PRICE_ROUNDING_MICROS) {
                 world.violate(
                         Promise.QUOTE_IS_KEPT,
                         "final-price",
-                        "%s expired at %s, and its month's mean fixing is %s".formatted(name, price, mean));
+                        "%s expired at %s, and its month's mean fixing is %s"
+                                .formatted(name, money(price), money(mean)));
             }
         }
     }

@@ -8,7 +8,7 @@ import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 import java.math.BigDecimal;
 import java.util.List;
 import org.calx.acceptance.simulator.venue.story.Action;
-import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import tools.jackson.databind.JsonNode;
 
@@ -18,35 +18,39 @@ record UnitLenders(Finance finance) {
 
     List<Action> actions() {
         return List.of(
-                Finance.action("lending.start", 0.4, this::lend, "lend_units", "cancel_lending", "borrow_units"),
+                Finance.action(
+                        "lending.start",
+                        0.4,
+                        turn -> Finance.withAny(turn, Investors::holdings, this::lend),
+                        "lend_units",
+                        "cancel_lending",
+                        "borrow_units"),
                 Finance.action(
                         "lending.manage",
                         0.4,
-                        this::manage,
+                        turn -> Finance.withAny(turn, UnitLenders::running, this::manage),
                         "cover_unit_loan",
                         "return_units",
                         "recall_units",
                         "buy_in_units"));
     }
 
-    private void lend(Turn lender) {
-        Investors.anyHolding(lender).ifPresent(holding -> {
-            JsonNode offer = finance.command(
-                    lender,
-                    "lend_units",
-                    "'symbol': %s, 'units': %d, 'rate': %s",
-                    holding.get("symbol"),
-                    1 + lender.random().nextInt(Investors.freeUnits(holding)),
-                    lender.amount(0.01, 0.5));
-            finance.answer(lender, offer, "cancel_lending", borrower -> borrow(lender, borrower, offer));
-        });
+    void lend(Turn lender, JsonNode holding) {
+        JsonNode offer = finance.command(
+                lender,
+                "lend_units",
+                "'symbol': %s, 'units': %d, 'rate': %s%s",
+                holding.get("symbol"),
+                1 + lender.random().nextInt(Investors.freeUnits(holding)),
+                lender.amount(0.01, 0.5),
+                Investors.isTranche(holding) ? ", 'premium': " + lender.amount(0.01, 0.1) : "");
+        finance.answer(lender, offer, "cancel_lending", borrower -> borrow(lender, borrower, offer));
     }
 
     private void borrow(Turn lender, Turn borrower, JsonNode offer) {
         JsonNode symbol = offer.get("symbol");
         int units = 1 + borrower.random().nextInt(Math.max(1, whole(offer, "units")));
-        int lendersBefore = Investors.held(lender, symbol);
-        int borrowersBefore = Investors.held(borrower, symbol);
+
         finance.command(
                 borrower,
                 "borrow_units",
@@ -54,15 +58,8 @@ record UnitLenders(Finance finance) {
                 offer.get("id"),
                 units,
                 decimal(offer, "collateral"));
-        int given = lendersBefore - Investors.held(lender, symbol);
-        int received = Investors.held(borrower, symbol) - borrowersBefore;
-        if (lender.world().incidents().isHealthy() && (given != received || given != 0 && given != units)) {
-            lender.world()
-                    .violate(
-                            Promise.MONEY_IS_EXPLAINED,
-                            UnitLoanArithmetic.CHECK,
-                            "in a loan of %s units, %s gave %s and %s got %s"
-                                    .formatted(units, lender.customer(), given, borrower.customer(), received));
+        if (Investors.isTranche(offer) && borrower.chance(0.7)) {
+            return;
         }
         if (borrower.chance(0.6) && !Investors.isTranche(offer)) {
             finance.command(borrower, "redeem_units", "'symbol': %s, 'units': %d", symbol, units);
@@ -76,25 +73,27 @@ record UnitLenders(Finance finance) {
         }
     }
 
-    private void manage(Turn turn) {
-        turn.any(running(turn)).ifPresent(loan -> {
-            if (isLender(turn, loan) || turn.chance(0.3)) {
-                end(turn, loan);
-            } else if (is(loan, "state", "owing") || turn.chance(0.3)) {
-                finance.act(turn, "cover_unit_loan", loan);
-            } else {
-                finance.command(
-                        turn,
-                        "return_units",
-                        UNITS,
-                        loan.get("id"),
-                        1 + turn.random().nextInt(whole(loan, "units")));
-            }
-        });
+    private void manage(Turn turn, JsonNode loan) {
+        if (Investors.isTranche(loan) && turn.chance(0.9)) {
+            // Most stay out until their pool pays.
+            return;
+        }
+        if (isLender(turn, loan) || turn.chance(0.3)) {
+            end(turn, loan);
+        } else if (is(loan, "state", "owing") || turn.chance(0.3)) {
+            finance.act(turn, "cover_unit_loan", loan);
+        } else {
+            finance.command(
+                    turn,
+                    "return_units",
+                    UNITS,
+                    loan.get("id"),
+                    1 + turn.random().nextInt(whole(loan, "units")));
+        }
     }
 
     void leave(Turn turn) {
-        running(turn).forEach(loan -> end(turn, loan));
+        running(turn.customer()).forEach(loan -> end(turn, loan));
     }
 
     private void end(Turn turn, JsonNode loan) {
@@ -109,7 +108,7 @@ record UnitLenders(Finance finance) {
         return is(loan, "lender", turn.customer().accountId());
     }
 
-    private static List<JsonNode> running(Turn turn) {
-        return rows(Finance.read(turn.customer(), "get_unit_loans"), "state", "active", "owing");
+    private static List<JsonNode> running(Customer customer) {
+        return rows(Finance.read(customer, "get_unit_loans"), "state", "active", "owing");
     }
 }

@@ -87,7 +87,9 @@ public final class JournalFeed {
 
     private void onCommit(String service, Map<String, Set<Long>> rows) {
         // Most commits only move the runtime's cursor.
-        if (rows.containsKey("calx_entry") || !rows.keySet().stream().allMatch(table -> table.startsWith("calx_"))) {
+        if (rows.containsKey("calx_entry")
+                || FINANCE.equals(service) && rows.containsKey("calx_payment")
+                || !rows.keySet().stream().allMatch(table -> table.startsWith("calx_"))) {
             writtenRows = rows;
             world.venue().readStore(service, sql -> {
                 feed(service, sql);
