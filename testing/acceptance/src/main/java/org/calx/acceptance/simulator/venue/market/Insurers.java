@@ -60,7 +60,7 @@ record Insurers(Board board, Finance finance) {
 
     private void swap(Turn turn) {
         LocalDate first = turn.world().today().plusDays(1);
-        int minHours = turn.random().nextInt(500);
+        int minHours = turn.random().nextInt(100);
         JsonNode swap = finance.command(
                 turn,
                 "request_swap",

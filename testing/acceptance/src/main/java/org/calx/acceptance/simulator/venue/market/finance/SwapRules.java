@@ -1,11 +1,17 @@
 package org.calx.acceptance.simulator.venue.market.finance;
 
+import static org.calx.acceptance.simulator.venue.market.finance.Arithmetic.DAY_S;
 import static org.calx.acceptance.simulator.venue.market.finance.Arithmetic.HOUR_S;
 import static org.calx.acceptance.simulator.venue.market.finance.Arithmetic.share;
 import static org.calx.finance.internal.money.FinanceEntryType.SWAP_SETTLEMENT;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
+import org.calx.acceptance.simulator.venue.story.Trait;
+import org.calx.grid.state.Lease;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
 
 /** Metered swaps, by {@code docs/finance/leases.md}. */
 final class SwapRules extends DealRules {
@@ -32,6 +38,9 @@ final class SwapRules extends DealRules {
 
     @Override
     void settle(Doc swap) {
+        if (!swap.has("metered_gpu_s") && documents.after(swap).has("metered_gpu_s")) {
+            checkMeter(documents.after(swap));
+        }
         if (!documents.isOpen(swap)) {
             if (swap.is("state", "active")) {
                 long gainMicros =
@@ -44,6 +53,39 @@ final class SwapRules extends DealRules {
             legs.refund(swap, COUNTERPARTYS, swap.counterparty());
         }
         findings.expectStored(swap, "counterparty", "paid_micros");
+    }
+
+    /** The holder's billed hours count. Those with a related account do only while compliance does not know of the relation. */
+    private void checkMeter(Doc swap) {
+        long fromS = swap.day("terms/first_day") * DAY_S;
+        long toS = (swap.day("terms/last_day") + 1) * DAY_S;
+        long minGpuS = 0;
+        long maxGpuS = 0;
+        for (Lease lease :
+                readGrid("SELECT body FROM lease", row -> ApiJson.MAPPER.readValue(row.getString(1), Lease.class))) {
+            boolean isProvider = lease.origin == Lease.Origin.RESALE
+                    && readGrid("SELECT account FROM cluster WHERE id = " + lease.clusterId, row -> row.getLong(1))
+                            .contains(swap.owner());
+            boolean buys = swap.is("terms/side", "buy");
+            boolean isParty = buys ? lease.accountId == swap.owner() : lease.seller == swap.owner() || isProvider;
+            long otherId = buys ? lease.seller : lease.accountId;
+            if (isParty && otherId != swap.owner() && swap.is("terms/model", lease.model)) {
+                long gpuS = lease.usedUnitS(fromS, Math.clamp(lease.settledS, fromS, toS));
+                minGpuS += isRelated(otherId) && isRelated(swap.owner()) ? 0 : gpuS;
+                maxGpuS += gpuS;
+            }
+        }
+        long gpuS = swap.get("metered_gpu_s");
+        findings.expect(swap, "the metered time in GPU-seconds", gpuS, Math.clamp(gpuS, minGpuS, maxGpuS));
+    }
+
+    private <T> List<T> readGrid(String query, Transaction.RowReader<T> reader) {
+        return commit.world.venue().readStore(JournalFeed.GRID, sql -> sql.query(query, reader));
+    }
+
+    private boolean isRelated(long accountId) {
+        return commit.world.allCustomers().stream()
+                .anyMatch(each -> each.accountId() == accountId && each.is(Trait.RELATED));
     }
 
     private long gainMicros(Doc terms, long meteredGpuS) {
