@@ -15,7 +15,7 @@ const MODULES = {
   'analytics/risk-models/src/main/java/org/calx/risk/internal/house': /CappedQuotes\./,
   'compute/compute-api': null,
   'compute/grid':
-    /\/(instance|market|money)\/|\/(Departure|Downtimes|Listings|Needs|CardCredit|Cards|DiskCopies|Jobs|JobDeadline|Restarts|Ownership|FileShares|GradeChecks|LostLeases|Orphans|GpuVerifier)\./,
+    /\/(instance|market|matching|money)\/|\/(Departure|Downtimes|Listings|Needs|CardCredit|Cards|DiskCopies|Jobs|JobLogs|Draw|ContractRules|JobDeadline|Restarts|Ownership|FileShares|GradeChecks|LostLeases|Orphans|GpuVerifier)\./,
   'services/identity':
     /\/(Passwords|SignUps|Confirmations|Colleagues|Closures|BankAccounts|Payouts|Recoveries|Users|\w+Orphans)\./,
   'services/records': /\/(Webhooks|Router|Dispatcher|MailDeliveries)\./,

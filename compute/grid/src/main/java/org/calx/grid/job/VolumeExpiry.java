@@ -3,30 +3,40 @@ package org.calx.grid.job;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Notifier;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
 import org.calx.grid.state.Volume;
 import org.calx.service.account.Notice;
 import org.calx.support.internal.limits.TrustLevel;
 
 /** Deletes the volumes that an unfunded account keeps above its quota, after two notices. Needs a transaction. */
-record VolumeExpiry(Grid grid, FileStore files) {
+record VolumeExpiry(
+        Transactions transactions,
+        GridClock clock,
+        Customers customers,
+        Notifier notifier,
+        Table<Account> accounts,
+        Volumes volumes) {
     private static final long NOTICE_S = Duration.ofDays(30).toSeconds();
     private static final long REMINDER_S = Duration.ofDays(7).toSeconds();
 
     /** Starts, ends or enforces each account's deadline. */
     void check() {
-        List.copyOf(grid.accounts.open()).stream()
+        List.copyOf(accounts.open()).stream()
                 .filter(account -> account.volumesDueS != 0 || !account.volumes.isEmpty())
                 .forEach(this::check);
     }
 
     private void check(Account account) {
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         // A restricted account cannot save its volumes.
-        if (!isAboveQuota(account) || !grid.isActive(id(account))) {
+        if (!isAboveQuota(account) || !customers.isActive(id(account))) {
             if (account.volumesDueS != 0) {
-                grid.changed(account).volumesDueS = 0;
+                transactions.changed(account).volumesDueS = 0;
             }
         } else if (account.volumesDueS == 0) {
             announce(account, nowS + NOTICE_S, false);
@@ -39,13 +49,13 @@ record VolumeExpiry(Grid grid, FileStore files) {
     }
 
     private boolean isAboveQuota(Account account) {
-        return files.shares.level(id(account)) == TrustLevel.UNFUNDED
+        return volumes.files().shares.level(id(account)) == TrustLevel.UNFUNDED
                 && account.volumes.values().stream().mapToLong(Volume::bytes).sum()
-                        > files.shares.quotaBytes(id(account));
+                        > volumes.files().shares.quotaBytes(id(account));
     }
 
     private void announce(Account account, long dueS, boolean isReminder) {
-        grid.changed(account).volumesDueS = dueS;
+        transactions.changed(account).volumesDueS = dueS;
         account.isRemindedOfVolumes = isReminder;
         notify(
                 account,
@@ -53,7 +63,7 @@ record VolumeExpiry(Grid grid, FileStore files) {
     }
 
     private void deleteLargest(Account account) {
-        Volumes volumes = new Volumes(grid, files);
+
         List<String> largestFirst = account.volumes.keySet().stream()
                 .sorted(Comparator.comparingLong(
                         name -> -account.volumes.get(name).bytes()))
@@ -71,7 +81,7 @@ record VolumeExpiry(Grid grid, FileStore files) {
     }
 
     private void notify(Account account, Notice notice) {
-        grid.notifier.add(id(account), "volumes " + account.id + " " + grid.nowS(), notice);
+        notifier.add(id(account), "volumes " + account.id + " " + clock.nowS(), notice);
     }
 
     private static int id(Account account) {

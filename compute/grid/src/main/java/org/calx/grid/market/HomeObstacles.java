@@ -4,12 +4,12 @@ import java.util.Set;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.storage.FileVisits;
 import org.calx.grid.internal.workloads.InstanceFit;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.CountryBars;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Node;
 
 /** Why the node that has an instance's disk cannot start it now. */
-record HomeObstacles(Grid grid, Matcher matcher) {
+record HomeObstacles(CountryBars bars, Matcher matcher, FileVisits visits) {
 
     /** The reason for the buyer; null if it can start. */
     String find(Instance instance, Node node, Match match, Set<String> needs) {
@@ -26,7 +26,7 @@ record HomeObstacles(Grid grid, Matcher matcher) {
                     .orElse("its provider's agent does not run instances at present");
         }
         if (instance.isFilesOnly) {
-            return new FileVisits(grid, node).obstacle(instance.accountId).orElse(null);
+            return visits.obstacle(instance.accountId).orElse(null);
         }
         if (!match.placements().getFirst().draws.isEmpty()) {
             return null;
@@ -34,7 +34,7 @@ record HomeObstacles(Grid grid, Matcher matcher) {
         if (!node.isOffered(want.fromS(), want.toS())) {
             return "its provider has unlisted the node, or announced maintenance, for the next hour";
         }
-        if (!matcher.sells(node.cluster, instance.model) || !grid.bars.admits(node.cluster, instance.accountId)) {
+        if (!matcher.sells(node.cluster, instance.model) || !bars.admits(node.cluster, instance.accountId)) {
             return "its provider does not offer you the node at present";
         }
         int free = matcher.rooms(node.cluster, want).stream()

@@ -245,7 +245,10 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                     "gpus", "must be at most " + node.spec.units() + ", which the node with its disk has");
         }
         Match match = ownFirst(instance, node, Long.MAX_VALUE);
-        return place(match, Optional.ofNullable(new HomeObstacles(grid, matcher).find(instance, node, match, needs)));
+        return place(
+                match,
+                Optional.ofNullable(new HomeObstacles(grid.bars, matcher, new FileVisits(grid, node))
+                        .find(instance, node, match, needs)));
     }
 
     private Match match(Instance instance, Node node) {

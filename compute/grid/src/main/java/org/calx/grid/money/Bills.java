@@ -65,7 +65,7 @@ public final class Bills {
     /** Keeps the bills of this grid. */
     public Bills(Grid grid) {
         this.grid = grid;
-        earlierCharges = new EarlierCharges(grid);
+        earlierCharges = new EarlierCharges(grid, grid.settings, grid.taxRules, this);
         userBudgets = new UserBudgets(grid);
         usageStatements = new UsageStatements(grid, grid.clock, grid.runtime, grid.settings, grid.clusters, this);
         rentalTrades = new RentalTrades(grid.clusters, grid.leases, new Rentals(grid), this);

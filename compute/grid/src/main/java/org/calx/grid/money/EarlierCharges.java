@@ -6,29 +6,31 @@ import java.util.List;
 import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Statements;
 import org.calx.grid.internal.money.UsageMonths;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.state.Settings;
 import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.TaxEntry;
 import org.calx.service.internal.tax.TaxEntry.Heading;
 import org.calx.service.internal.tax.TaxEntry.Posting;
 import org.calx.service.internal.tax.TaxLedger;
+import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.internal.tax.TaxTerms;
 import org.calx.service.store.Transaction;
 
 /** Copies the charges and earnings of releases before 0.6 into the tax ledger, once. They get papers, but no entries in the books. */
-record EarlierCharges(Grid grid) {
+record EarlierCharges(Transactions transactions, Settings settings, TaxRules taxRules, Bills bills) {
     private record Earned(int accountId, YearMonth month, long micros, long commissionMicros) {}
 
     void copy() {
-        Transaction sql = grid.sql();
+        Transaction sql = transactions.sql();
         if (sql.update("DELETE FROM earlier_charges") == 0) {
             return;
         }
         long lastS = sql.number("SELECT MAX(billed_s) FROM charge");
         long fromS = sql.number("SELECT MIN(billed_s) FROM charge");
         while (fromS <= lastS) {
-            long toS = Math.min(new Bills(grid).monthEndS(fromS), grid.taxRules.nextChangeS(fromS));
+            long toS = Math.min(bills.monthEndS(fromS), taxRules.nextChangeS(fromS));
             copyCharges(fromS, toS);
             fromS = toS;
         }
@@ -40,9 +42,10 @@ record EarlierCharges(Grid grid) {
     }
 
     private void copyCharges(long fromS, long toS) {
-        TaxTerms terms = grid.taxRules.flat(fromS);
+        TaxTerms terms = taxRules.flat(fromS);
         String period = " FROM charge WHERE billed_s >= ? AND billed_s < ?";
-        grid.sql()
+        transactions
+                .sql()
                 .query(
                         "SELECT account, model, kind, SUM(unit_s), SUM(micros)" + period
                                 + " GROUP BY 1, 2, 3 ORDER BY 1, 2, 3",
@@ -60,12 +63,14 @@ record EarlierCharges(Grid grid) {
                         },
                         fromS,
                         toS)
-                .forEach(entry -> new TaxLedger(grid.sql()).add(entry, grid.taxRules.date(fromS)));
+                .forEach(entry -> new TaxLedger(transactions.sql()).add(entry, taxRules.date(fromS)));
         if (terms.bps() != 0) {
-            grid.sql()
+            transactions
+                    .sql()
                     .batch(
                             "INSERT INTO charge_tax VALUES (?, ?, ?)",
-                            grid.sql()
+                            transactions
+                                    .sql()
                                     .query(
                                             "SELECT id, micros" + period,
                                             row -> new Object[] {
@@ -78,12 +83,12 @@ record EarlierCharges(Grid grid) {
 
     private void copyEarnings(Earned earned) {
         Heading payout = heading(earned.accountId, PaperSeries.PAYOUT, TaxTerms.NONE);
-        Heading commission = heading(
-                earned.accountId, PaperSeries.COMMISSION, grid.taxRules.flat(grid.taxRules.startS(earned.month)));
+        Heading commission =
+                heading(earned.accountId, PaperSeries.COMMISSION, taxRules.flat(taxRules.startS(earned.month)));
         List<TaxEntry> entries = new ArrayList<>();
         long restMicros = earned.micros + earned.commissionMicros;
         long restCommissionMicros = earned.commissionMicros;
-        for (UsageMonths.Part part : new UsageMonths(grid.sql(), earned.accountId, earned.month).parts()) {
+        for (UsageMonths.Part part : new UsageMonths(transactions.sql(), earned.accountId, earned.month).parts()) {
             entries.add(new TaxEntry(payout, Statements.RENT_OF_MONTH + part.month(), part.micros()));
             entries.add(new TaxEntry(payout, Statements.COMMISSION_OF_MONTH + part.month(), -part.commissionMicros()));
             entries.add(
@@ -94,10 +99,10 @@ record EarlierCharges(Grid grid) {
         entries.add(new TaxEntry(payout, Statements.RENT, restMicros));
         entries.add(new TaxEntry(payout, Statements.COMMISSION, -restCommissionMicros));
         entries.add(new TaxEntry(commission, Statements.INVOICED_COMMISSION, restCommissionMicros));
-        entries.forEach(entry -> new TaxLedger(grid.sql()).add(entry, earned.month.atDay(1)));
+        entries.forEach(entry -> new TaxLedger(transactions.sql()).add(entry, earned.month.atDay(1)));
     }
 
     private Heading heading(int accountId, PaperSeries series, TaxTerms terms) {
-        return new Heading(accountId, series, grid.settings.currency(), 0, terms, Posting.NONE);
+        return new Heading(accountId, series, settings.currency(), 0, terms, Posting.NONE);
     }
 }

@@ -93,7 +93,7 @@ public final class Grid implements Transactions {
     public final WorkloadStates workloads;
     public final Providers providers = new Providers(this);
     public final Relations relations;
-    public final CardCredit cardCredit = new CardCredit(this);
+    public final CardCredit cardCredit;
     public final Owners owners;
     public final Unclaimed unclaimed;
     public DefaultImages defaultImages = DefaultImages.NONE;
@@ -165,6 +165,7 @@ public final class Grid implements Transactions {
         this.runtime = runtime;
         this.settings = settings;
         this.clock = new GridClock(clock, runtime, () -> transaction != null);
+        cardCredit = new CardCredit(this);
         customers = new Customers(runtime, accounts);
         bookings = new Bookings(this, this.clock, customers, nodes, resales);
         notifier = new Notifier(runtime, this);

@@ -71,11 +71,14 @@ class GridDivisionsTest {
                         .flatMap(each -> each.getAccessesFromSelf().stream())
                         .map(access -> access.getTargetOwner().getName().replace(ROOT, "") + "#" + access.getName()))
                 .as("they use the interface Hours, and the classes that find machines and renew them")
-                .filteredOn(name -> name.matches("(market\\.|money\\.|internal\\.\\w+\\.Lease(States|Money)).*"))
+                .filteredOn(name -> name.matches(
+                        "(market\\.|money\\.|internal\\.(matching|money)\\.|internal\\.\\w+\\.Lease(States|Money)).*"))
                 .allMatch(
                         name -> name.matches(
                                 "market\\.(\\w+Rentals|Renewals).*|money\\.(Accruals|UserBudgets#(<init>|require)|Escrow\\$Movement).*"));
-        assertThat(usedBy("market.")).noneMatch(name -> name.matches("(job|instance|internal\\.serve)\\..*"));
+        assertThat(List.of("market.", "internal.matching."))
+                .flatMap(GridDivisionsTest::usedBy)
+                .noneMatch(name -> name.matches("(job|instance|internal\\.serve)\\..*"));
     }
 
     @Test

@@ -1,2 +1,2 @@
-/** The parts, deposits, deadlines, notices and confirmations of firm contracts. */
+/** The rules, parts, deposits, deadlines, hedges, notices and confirmations of firm contracts. */
 package org.calx.grid.internal.contracts;

@@ -5,10 +5,9 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Financing;
-import org.calx.grid.money.Bills;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.ContractDamages;
-import org.calx.grid.money.Escrow;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.ComputeFacts.DepositPayout;
 import org.calx.service.internal.facts.ComputeFacts.LeftDeposit;
 import org.calx.service.internal.facts.ComputeFacts.RevenueQuery;
@@ -17,18 +16,18 @@ import org.calx.service.internal.facts.ComputeFacts.RevenueQuery;
  * A defaulted provider's deposit as security for the rent that it has sold. The finance service decides the amount, because it also
  * collects from the provider's cash.
  */
-public record RentSecurity(Grid grid, Escrow escrow) {
+public record RentSecurity(Transactions transactions, Table<FirmContract> contracts, ContractDamages damages) {
     /** Notes which contracts are financed, makes the payouts, and returns the deposits that still wait for one. */
     public Optional<List<LeftDeposit>> sync(RevenueQuery query) {
         query.payouts().orElse(List.of()).forEach(this::pay);
         Set<Long> followed = Set.copyOf(query.leases());
-        List<FirmContract> contracts = grid.contracts.open().stream()
+        List<FirmContract> financed = contracts.open().stream()
                 .filter(contract -> followed.contains(contract.id))
                 .toList();
-        contracts.stream()
+        financed.stream()
                 .filter(contract -> contract.financing == Financing.NONE)
-                .forEach(contract -> grid.changed(contract).financing = Financing.FOLLOWED);
-        return Optional.of(contracts.stream()
+                .forEach(contract -> transactions.changed(contract).financing = Financing.FOLLOWED);
+        return Optional.of(financed.stream()
                         .filter(contract -> contract.financing == Financing.DEPOSIT_WAITS)
                         .map(contract -> new LeftDeposit(contract.id, contract.provider.heldMicros))
                         .toList())
@@ -36,13 +35,12 @@ public record RentSecurity(Grid grid, Escrow escrow) {
     }
 
     private void pay(DepositPayout payout) {
-        grid.contracts
+        contracts
                 .find(payout.contract())
                 .filter(contract -> contract.financing == Financing.DEPOSIT_WAITS)
                 .ifPresent(contract -> {
-                    grid.changed(contract).financing = Financing.PAID_OUT;
-                    new ContractDamages(grid, escrow, new Bills(grid))
-                            .payInvestor(contract, payout.account(), payout.micros());
+                    transactions.changed(contract).financing = Financing.PAID_OUT;
+                    damages.payInvestor(contract, payout.account(), payout.micros());
                 });
     }
 }

@@ -11,6 +11,8 @@ import org.calx.grid.internal.api.CostApi.CostLine;
 import org.calx.grid.internal.api.CostApi.CostMonth;
 import org.calx.grid.internal.api.CostApi.GetMonthlyCosts;
 import org.calx.grid.internal.api.CostApi.MonthlyCosts;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
@@ -21,9 +23,13 @@ import org.calx.service.method.NoParams;
 import org.calx.service.method.ServiceApi;
 
 /** The costs and budgets of an account's users. Only the identity service knows who may set a budget, so admins call that. */
-record BudgetMethods(Grid grid, Bills bills, ServiceMethods<Grid> methods) {
+record BudgetMethods(
+        Transactions transactions,
+        Customers customers,
+        UserBudgets budgets,
+        Bills bills,
+        ServiceMethods<Grid> methods) {
     void declare(ServiceApi api) {
-        UserBudgets budgets = new UserBudgets(grid);
         Optional<BigDecimal> amount = Optional.of(BigDecimal.valueOf(500));
         methods.stored(
                 list(
@@ -32,7 +38,7 @@ record BudgetMethods(Grid grid, Bills bills, ServiceMethods<Grid> methods) {
                         "Lists the monthly budgets and spending of the account's users.",
                         new NoParams(),
                         new UserSpending(8, amount, BigDecimal.ZERO, Examples.TOTAL)),
-                (caller, _) -> budgets.list(grid.account(caller.accountId())));
+                (caller, _) -> budgets.list(customers.account(caller.accountId())));
         CostLine line =
                 new CostLine("trainer", "Instance", Optional.of(8), "usage", "H100", BigDecimal.TEN, Examples.TOTAL);
         CostMonth month = new CostMonth("2027-01", Examples.TOTAL);
@@ -46,7 +52,7 @@ record BudgetMethods(Grid grid, Bills bills, ServiceMethods<Grid> methods) {
                 (caller, request) -> bills.costs(caller.accountId(), request.month()));
         SharedFacts.USER_BUDGET.serve(
                 api,
-                budget -> grid.transact(() -> {
+                budget -> transactions.transact(() -> {
                     budgets.set(new SetUserBudget(budget.accountId(), budget.userId(), budget.amount()));
                     return "ok";
                 }));

@@ -14,6 +14,7 @@ import org.calx.grid.internal.recovery.GridRecovery;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.CardJournal;
 import org.calx.grid.job.StoredFiles;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
 import org.calx.service.internal.facts.CardPayers;
@@ -60,7 +61,8 @@ public final class GridMethods {
         new ConversionMethods(service, methods).declare();
         new HedgeRequestMethods(service.grid.hedgeRequests, service.hedgeRequests, methods).declare();
         new ContractMethods(service.tenders, methods).declare();
-        new BudgetMethods(service.grid, service.bills, methods).declare(api);
+        new BudgetMethods(service.grid, service.grid.customers, new UserBudgets(service.grid), service.bills, methods)
+                .declare(api);
         new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();
         new CardMethods(service.cardDesk.cards(), methods).declare();

@@ -11,6 +11,7 @@ import org.calx.grid.internal.facts.LeaseTotals;
 import org.calx.grid.internal.facts.RentSecurity;
 import org.calx.grid.internal.facts.TitleSecurity;
 import org.calx.grid.internal.service.GridService;
+import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
@@ -29,7 +30,8 @@ import org.calx.service.method.ServiceApi;
 /** How a lease reaches the finance service: first as its provider's statement, and then through that service's own calls. */
 record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
     void declare(ServiceApi api) {
-        LeaseFacts facts = new LeaseFacts(service.grid, service.bills);
+        Grid grid = service.grid;
+        LeaseFacts facts = new LeaseFacts(grid, service.bills);
         methods.stored(
                 query(
                                 "get_lease_statement",
@@ -47,50 +49,40 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                         .params(AccountFacts.OfAccount.class)
                         .returns(Boolean.class)
                         .example(new AccountFacts.OfAccount(1), true),
-                (_, asked) -> service.grid.accounts.get(asked.accountId()) instanceof Account account
+                (_, asked) -> grid.accounts.get(asked.accountId()) instanceof Account account
                         && account.closeOut != null
                         && account.closeOut.isDone);
+        shareFacts(api, facts);
+    }
+
+    private void shareFacts(ServiceApi api, LeaseFacts facts) {
+        Grid grid = service.grid;
+        Deposits deposits = new Deposits(grid, grid.runtime, grid.customers, grid.accounts);
+        LeaseTotals totals = new LeaseTotals(grid, grid.clock, grid.settings, grid.leases, grid.contracts);
+        TitleSecurity titles = new TitleSecurity(grid, grid.runtime, grid.contracts);
+        RentSecurity rents =
+                new RentSecurity(grid, grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
+        AccountReports reports = new AccountReports(
+                grid, grid.clock, grid.customers, grid.accounts, grid.nodes, grid.contracts, service.escrow);
         SharedFacts.CONTRACT_DEPOSIT.serve(
                 api,
-                query -> service.grid.transact(() -> new SharedFacts.ContractDeposit(
-                        new Deposits(service.grid, service.grid.runtime, service.grid.customers, service.grid.accounts)
-                                .percent(query.accountId()))));
-        SharedFacts.LEASE_MONTHS.serve(
-                api,
-                query -> service.grid.transact(() -> new LeaseTotals(
-                                service.grid,
-                                service.grid.clock,
-                                service.grid.settings,
-                                service.grid.leases,
-                                service.grid.contracts)
-                        .of(query.accountId())));
+                query -> grid.transact(() -> new SharedFacts.ContractDeposit(deposits.percent(query.accountId()))));
+        SharedFacts.LEASE_MONTHS.serve(api, query -> grid.transact(() -> totals.of(query.accountId())));
         SharedFacts.LEASE_REVENUE.serve(
                 api,
-                query ->
-                        service.grid.transact(() -> new Revenues(
-                                query.leases().stream()
-                                        .flatMap(id -> facts.contract(id).stream())
-                                        .map(LeaseSync::revenue)
-                                        .toList(),
-                                query.meters().stream()
-                                        .flatMap(meter -> hours(facts, meter).stream())
-                                        .toList(),
-                                query.titles()
-                                        .map(new TitleSecurity(
-                                                service.grid, service.grid.runtime, service.grid.contracts)::sync),
-                                new RentSecurity(service.grid, service.escrow).sync(query),
-                                query.estates()
-                                        .map(asked -> new EstateReport(
-                                                facts.sync(asked.sales()),
-                                                new AccountReports(
-                                                                service.grid,
-                                                                service.grid.clock,
-                                                                service.grid.customers,
-                                                                service.grid.accounts,
-                                                                service.grid.nodes,
-                                                                service.grid.contracts,
-                                                                service.escrow)
-                                                        .of(asked.accounts()))))));
+                query -> grid.transact(() -> new Revenues(
+                        query.leases().stream()
+                                .flatMap(id -> facts.contract(id).stream())
+                                .map(LeaseSync::revenue)
+                                .toList(),
+                        query.meters().stream()
+                                .flatMap(meter -> hours(facts, meter).stream())
+                                .toList(),
+                        query.titles().map(titles::sync),
+                        rents.sync(query),
+                        query.estates()
+                                .map(asked ->
+                                        new EstateReport(facts.sync(asked.sales()), reports.of(asked.accounts()))))));
     }
 
     private static Optional<BilledHours> hours(LeaseFacts facts, HoursQuery of) {

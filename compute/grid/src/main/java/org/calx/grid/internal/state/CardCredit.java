@@ -84,7 +84,7 @@ public final class CardCredit {
     /** Starts without a card account, so that credit pays no new rent. */
     public CardCredit(Grid grid) {
         this.grid = grid;
-        linkedDebts = new LinkedDebts(grid);
+        linkedDebts = new LinkedDebts(grid, grid.clock, this);
     }
 
     /** Sets the venue's account that pays for card credit, before the service starts. */

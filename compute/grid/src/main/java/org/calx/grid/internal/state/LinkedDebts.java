@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.state.Grid;
 import org.calx.service.Problem;
 import org.calx.service.internal.facts.FactClient;
 import org.calx.service.internal.facts.SharedFacts.Accounts;
@@ -22,13 +21,17 @@ public final class LinkedDebts {
     /** Less than it takes to set up a sign-in, pay and rent. */
     private static final long POLL_S = 5;
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final CardCredit credit;
     private Optional<FactClient<Accounts, Groups>> identity = Optional.empty();
     private volatile Groups founders = Groups.NONE;
     private long pollS;
 
-    LinkedDebts(Grid grid) {
-        this.grid = grid;
+    LinkedDebts(Transactions transactions, GridClock clock, CardCredit credit) {
+        this.credit = credit;
+        this.transactions = transactions;
+        this.clock = clock;
     }
 
     /** Sets whom to ask about mailboxes, before the service starts. */
@@ -38,16 +41,19 @@ public final class LinkedDebts {
 
     /** Records that a card has paid for an account. */
     public void onPaid(int accountId, String fingerprint) {
-        grid.sql().update("INSERT INTO card_fingerprint VALUES (?, ?) ON CONFLICT DO NOTHING", accountId, fingerprint);
+        transactions
+                .sql()
+                .update("INSERT INTO card_fingerprint VALUES (?, ?) ON CONFLICT DO NOTHING", accountId, fingerprint);
     }
 
     /** Asks about the debtors' mailboxes when that is due, without blocking. The last answer counts until the next. */
     public void poll() {
-        if (identity.isEmpty() || grid.realS() < pollS) {
+        if (identity.isEmpty() || clock.realS() < pollS) {
             return;
         }
-        pollS = grid.realS() + POLL_S;
-        List<Integer> debtors = grid.sql()
+        pollS = clock.realS() + POLL_S;
+        List<Integer> debtors = transactions
+                .sql()
                 .query("SELECT account FROM card_credit WHERE micros < 0 ORDER BY account", row -> row.getInt(1));
         if (!debtors.isEmpty() || problem().isPresent()) {
             identity.get()
@@ -62,7 +68,8 @@ public final class LinkedDebts {
     }
 
     void requireNone(int accountId) {
-        boolean sharesCard = grid.sql()
+        boolean sharesCard = transactions
+                        .sql()
                         .number(
                                 "SELECT COUNT(*) FROM card_fingerprint own JOIN card_fingerprint other ON other.fingerprint = own.fingerprint"
                                         + " JOIN card_credit credit ON credit.account = other.account WHERE own.account = ? AND credit.micros < 0",
@@ -71,7 +78,7 @@ public final class LinkedDebts {
         if (sharesCard
                 || founders.groups().stream()
                         .map(Group::accountIds)
-                        .anyMatch(ids -> ids.contains(accountId) && grid.cardCredit.freeMicros(ids.getFirst()) < 0)) {
+                        .anyMatch(ids -> ids.contains(accountId) && credit.freeMicros(ids.getFirst()) < 0)) {
             throw GridErrors.OVER_BUDGET.because("the account rents nothing while another one with the same "
                     + (sharesCard ? "card" : "e-mail address")
                     + " has a card debt; pay it there, or contact the venue");

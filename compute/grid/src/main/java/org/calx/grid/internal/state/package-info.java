@@ -1,5 +1,5 @@
 /**
- * The stored documents, parts of documents and registers that are not API. With {@code org.calx.grid.state} they are
- * the state of the service.
+ * The parts of {@code Grid} that are not API: stored documents and their parts, registers, the clock and the curves. With
+ * {@code org.calx.grid.state} they are the state of the service.
  */
 package org.calx.grid.internal.state;
