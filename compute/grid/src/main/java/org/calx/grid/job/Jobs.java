@@ -13,6 +13,7 @@ import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.workloads.FailedStarts;
+import org.calx.grid.internal.workloads.JobLogs;
 import org.calx.grid.internal.workloads.Restarts;
 import org.calx.grid.market.Leases;
 import org.calx.grid.protocol.Syncing;

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
+import org.calx.grid.internal.contracts.LateMonths;
+import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.FirmContract;

@@ -2,6 +2,7 @@ package org.calx.grid.market;
 
 import java.time.Instant;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.contracts.ContractRules;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.FirmContract;

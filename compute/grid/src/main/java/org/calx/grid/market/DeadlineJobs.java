@@ -13,6 +13,7 @@ import org.calx.fleet.internal.deadline.TunedRule;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.protocol.Work.JobState;

@@ -6,6 +6,7 @@ import org.calx.fleet.internal.deadline.DeadlineGuard;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.WorkloadStates;

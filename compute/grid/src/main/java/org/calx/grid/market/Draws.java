@@ -7,6 +7,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.matching.OwnHours;
 import org.calx.grid.internal.state.Draw;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;

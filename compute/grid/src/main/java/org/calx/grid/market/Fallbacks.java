@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.LeaseStates;
 import org.calx.grid.internal.state.Transactions;

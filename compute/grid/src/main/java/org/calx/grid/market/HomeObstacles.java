@@ -1,6 +1,9 @@
 package org.calx.grid.market;
 
 import java.util.Set;
+import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.matching.Packing;
+import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.storage.FileVisits;
 import org.calx.grid.internal.workloads.InstanceFit;

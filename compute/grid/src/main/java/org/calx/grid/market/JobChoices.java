@@ -11,6 +11,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.Wish.Choice;

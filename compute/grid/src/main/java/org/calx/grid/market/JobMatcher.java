@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.workloads.FailedStarts;

@@ -14,6 +14,7 @@ import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
 import org.calx.grid.api.Trading.SetFallingPrice;
+import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;

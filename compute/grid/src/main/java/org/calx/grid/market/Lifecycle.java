@@ -6,6 +6,8 @@ import java.util.Optional;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.contracts.LateMonths;
+import org.calx.grid.internal.leases.FailureNotices;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.storage.DiskGrace;

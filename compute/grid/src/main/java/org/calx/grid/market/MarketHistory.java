@@ -15,6 +15,8 @@ import org.calx.grid.api.Charts.PricePoint;
 import org.calx.grid.api.Renting.Offer;
 import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Packing;
+import org.calx.grid.internal.matching.Want;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;

@@ -10,6 +10,8 @@ import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.Trading.OrderTerms;
 import org.calx.grid.api.Trading.PlaceBuy;
 import org.calx.grid.api.Trading.PlaceSell;
+import org.calx.grid.internal.matching.Slices;
+import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.CardCredit;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Providers;

@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.state.Grid;

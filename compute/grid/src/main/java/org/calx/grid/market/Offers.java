@@ -16,6 +16,8 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.green.Certificates;
+import org.calx.grid.internal.matching.Packing;
+import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.Platforms;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.contracts.LateMonths;
 import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.Needs;

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;

@@ -12,6 +12,7 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;

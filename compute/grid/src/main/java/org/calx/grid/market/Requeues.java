@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.Reconnects;
+import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.money.Accruals;

@@ -2,6 +2,8 @@ package org.calx.grid.market;
 
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.matching.Want;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Lease;
 

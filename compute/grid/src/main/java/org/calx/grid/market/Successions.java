@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.internal.matching.OwnHours;
+import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.protocol.internal.Drawing;

@@ -1,2 +1,2 @@
-/** A lease's states, what workloads may do with its hours, and leases as evidence of prices. */
+/** What workloads may do with a lease's hours, notices of its failures, and leases as evidence of prices. */
 package org.calx.grid.internal.leases;

@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.contracts;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,9 +14,9 @@ import org.calx.grid.state.Table;
  * Keeps a buyer's place in a contract month for whose instalment the venue has not asked in time, because it was away or its clock has skipped.
  * The nodes are set aside for that buyer anyway. A buyer who has missed the instalment keeps nothing.
  */
-record LateMonths(GridClock clock, Customers customers, Table<Lease> leases, Table<FirmContract> contracts) {
+public record LateMonths(GridClock clock, Customers customers, Table<Lease> leases, Table<FirmContract> contracts) {
     /** Until when the agent keeps a place that ends with this lease: at most to the end of the next month, or of the present one. */
-    long keptUntilS(Lease lease) {
+    public long keptUntilS(Lease lease) {
         return contract(lease)
                 .filter(contract -> contract.paymentDueS == 0)
                 .flatMap(contract -> contract.months.stream()
@@ -27,7 +27,7 @@ record LateMonths(GridClock clock, Customers customers, Table<Lease> leases, Tab
     }
 
     /** Whether a lease whose time is over must wait for the instalment that continues its place. */
-    boolean isWaiting(Lease lease) {
+    public boolean isWaiting(Lease lease) {
         return contract(lease).isPresent()
                 && customers.account(lease.accountId).leases.stream()
                         .anyMatch(last -> last.place() == lease.place()
@@ -36,7 +36,7 @@ record LateMonths(GridClock clock, Customers customers, Table<Lease> leases, Tab
     }
 
     /** The leases whose places have been kept in a month. Call it before the month takes its nodes. */
-    List<Lease> keptIn(FirmContract contract, Month month) {
+    public List<Lease> keptIn(FirmContract contract, Month month) {
         long untilS = Math.min(clock.nowS() + 1, month.endS);
         return customers.account(contract.accountId).leases.stream()
                 .filter(lease -> lease.contract() == contract.id

@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.util.Comparator;
 import java.util.List;
@@ -16,34 +16,35 @@ import org.calx.grid.state.Placement;
  * @param resold the lease whose time this is; null if it comes from the provider
  * @param offer null unless it comes from the lease book
  */
-record Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold, Offer offer) {
+public record Match(
+        Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold, Offer offer) {
     /** A standing offer, and the lease that has its nodes; null if the offer is running. */
-    record Offer(Order order, Lease source) {}
+    public record Offer(Order order, Lease source) {}
 
-    Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold) {
+    public Match(Want want, Cluster cluster, List<Placement> placements, long priceMicros, Lease resold) {
         this(want, cluster, placements, priceMicros, resold, null);
     }
 
-    long totalMicros() {
+    public long totalMicros() {
         return Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS());
     }
 
     /** The total without what the account's own hours pay for. */
-    long heldMicros() {
+    public long heldMicros() {
         long drawnUnitS = placements.stream()
                 .mapToLong(placement -> placement.drawnUnitS(want.fromS(), want.toS()))
                 .sum();
         return Amounts.valueMicros(priceMicros, 1, want.units() * (want.toS() - want.fromS()) - drawnUnitS);
     }
 
-    GradeClass grade() {
+    public GradeClass grade() {
         return placements.stream()
                 .map(placement -> placement.node.spec.grade().gradeClass())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }
 
-    Quote quote() {
+    public Quote quote() {
         return new Quote(
                 cluster.name,
                 cluster.region,
@@ -57,7 +58,7 @@ record Match(Want want, Cluster cluster, List<Placement> placements, long priceM
     }
 
     /** A lease of these machines, not yet stored. */
-    Lease lease(int buyer, Lease.Origin origin, String requestId) {
+    public Lease lease(int buyer, Lease.Origin origin, String requestId) {
         Lease lease = new Lease();
         lease.accountId = buyer;
         lease.requestId = requestId;

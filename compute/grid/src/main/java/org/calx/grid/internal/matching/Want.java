@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -20,7 +20,7 @@ import org.calx.service.method.ApiException;
  * @param region in upper case; null for any
  * @param minShare what must come with each GPU or core
  */
-record Want(
+public record Want(
         String model,
         int units,
         long fromS,
@@ -31,13 +31,13 @@ record Want(
         long maxPriceMicros,
         Shape minShare,
         Purpose purpose) {
-    static final long MAX_AHEAD_S = LeaseUse.MAX_AHEAD_S;
+    public static final long MAX_AHEAD_S = LeaseUse.MAX_AHEAD_S;
     private static final long MIN_DURATION_S = 60;
 
     /** A start that was quoted a moment ago means now. */
-    static final long GRACE_S = 300;
+    public static final long GRACE_S = 300;
 
-    Want(
+    public Want(
             String model,
             int units,
             long fromS,
@@ -49,7 +49,7 @@ record Want(
         this(model, units, fromS, toS, tier, grade, region, maxPriceMicros, Shape.ANY);
     }
 
-    Want(
+    public Want(
             String model,
             int units,
             long fromS,
@@ -63,7 +63,7 @@ record Want(
     }
 
     /** @throws ApiException naming the parameter that is wrong */
-    static Want of(Demand demand, long nowS) {
+    public static Want of(Demand demand, long nowS) {
         long durationS = demand.hours()
                 .multiply(BigDecimal.valueOf(Amounts.HOUR_S))
                 .setScale(0, RoundingMode.HALF_UP)
@@ -93,7 +93,7 @@ record Want(
     }
 
     /** What is left of a lease, at any price. */
-    static Want rest(Lease lease, long nowS) {
+    public static Want rest(Lease lease, long nowS) {
         return new Want(
                 lease.model,
                 lease.units,
@@ -107,32 +107,32 @@ record Want(
     }
 
     /** What a lease and its jobs need of any node to which it moves. */
-    static Shape shareOf(Lease lease) {
+    public static Shape shareOf(Lease lease) {
         return lease.minShare.and(
                 lease.jobs.stream().flatMap(job -> job.needs.stream()).toList());
     }
 
-    Want with(Shape share) {
+    public Want with(Shape share) {
         return new Want(model, units, fromS, toS, tier, grade, region, maxPriceMicros, share, purpose);
     }
 
-    Want with(Purpose other) {
+    public Want with(Purpose other) {
         return new Want(model, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare, other);
     }
 
-    Want during(long newFromS, long newToS) {
+    public Want during(long newFromS, long newToS) {
         return new Want(model, units, newFromS, newToS, tier, grade, region, maxPriceMicros, minShare, purpose);
     }
 
-    Want withModel(String name) {
+    public Want withModel(String name) {
         return new Want(name, units, fromS, toS, tier, grade, region, maxPriceMicros, minShare, purpose);
     }
 
-    Want atAnyPrice() {
+    public Want atAnyPrice() {
         return new Want(model, units, fromS, toS, tier, grade, region, Long.MAX_VALUE, minShare, purpose);
     }
 
-    boolean accepts(Cluster cluster) {
+    public boolean accepts(Cluster cluster) {
         return region == null || region.equals(cluster.region);
     }
 }

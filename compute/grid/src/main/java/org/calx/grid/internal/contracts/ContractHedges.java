@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.contracts;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import org.calx.view.ProductView;
  * Reports each party's unpaid hours at a fixed price to the exchange, with the cash that secures their gain, so that they offset its
  * futures. It compares with the exchange's state and sends what differs, so a crash or a restore does no harm.
  */
-final class ContractHedges {
+public final class ContractHedges {
     private static final long DAY_HOURS = 24;
     private static final long DAY_S = DAY_HOURS * Amounts.HOUR_S;
 
@@ -51,7 +51,7 @@ final class ContractHedges {
     /** One day of an account's futures on one side. */
     private record Day(int accountId, int productId, int sign, long day) {}
 
-    ContractHedges(
+    public ContractHedges(
             ServiceRuntime runtime, Settings settings, ContractValues contractValues, Table<FirmContract> contracts) {
         this.runtime = runtime;
         this.settings = settings;
@@ -59,7 +59,7 @@ final class ContractHedges {
         this.contracts = contracts;
     }
 
-    void doWork() {
+    public void doWork() {
         inFlight.removeIf(CompletableFuture::isDone);
         var venue = runtime.venue();
         if (!inFlight.isEmpty() || venue.venue().protocolVersion() < ProtocolVersion.KEPT_PROMISES.number()) {

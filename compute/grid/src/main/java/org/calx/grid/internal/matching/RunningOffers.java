@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.util.Comparator;
 import java.util.List;
@@ -15,9 +15,9 @@ import org.calx.grid.state.Table;
  * Providers' offers whose windows have begun. They set no nodes aside: each is a price for so many of its cluster's free GPUs, so it
  * serves any size and any seconds, and takes no capacity from a rental that it does not serve.
  */
-record RunningOffers(Transactions transactions, GridClock clock, Table<Cluster> clusters) {
+public record RunningOffers(Transactions transactions, GridClock clock, Table<Cluster> clusters) {
     /** The cluster's cheapest offer below a price that covers all of a demand. */
-    Optional<Order> best(Cluster cluster, Want want, long belowMicros) {
+    public Optional<Order> best(Cluster cluster, Want want, long belowMicros) {
         return cluster.runningOffers.stream()
                 .filter(offer -> want.tier() == Tier.STANDARD
                         && offer.priceMicros < belowMicros
@@ -28,7 +28,7 @@ record RunningOffers(Transactions transactions, GridClock clock, Table<Cluster> 
     }
 
     /** The same machines at the price of an offer, if one is cheaper. */
-    Match cheapen(Match match) {
+    public Match cheapen(Match match) {
         return best(match.cluster(), match.want(), match.priceMicros())
                 .map(offer -> new Match(
                         match.want(),

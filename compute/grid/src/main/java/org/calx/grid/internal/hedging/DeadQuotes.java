@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.hedging;
 
 import java.util.Set;
 import org.calx.grid.api.Trading.OrderSide;
@@ -15,7 +15,7 @@ import org.calx.service.ServiceRuntime;
 import org.calx.view.AccountView;
 
 /** Keeps basis quotes that cannot trade from hiding those that can. */
-record DeadQuotes(
+public record DeadQuotes(
         Transactions transactions,
         GridClock clock,
         ServiceRuntime runtime,
@@ -33,7 +33,7 @@ record DeadQuotes(
             RejectReason.DRAWDOWN);
 
     /** Whether its month has begun, its account is stopped or has its kill switch on, or it sells without a cluster. */
-    boolean isDead(BasisQuote quote) {
+    public boolean isDead(BasisQuote quote) {
         return quote.expiresS <= clock.nowS()
                 || !customers.mayTrade(quote.accountId)
                 || runtime.venue().accounts().get(quote.accountId).killSwitch().isPulled()
@@ -46,7 +46,7 @@ record DeadQuotes(
      * The exchange does not say which side of a futures trade it has rejected. The quote ends if that cannot be the taker, and otherwise
      * comes last for this taker, so that no account can remove another's quote by failing on purpose.
      */
-    void onRejected(Conversion conversion, RejectReason reason) {
+    public void onRejected(Conversion conversion, RejectReason reason) {
         if (!OF_ACCOUNT.contains(reason)) {
             return;
         }

@@ -1,4 +1,4 @@
-package org.calx.grid.job;
+package org.calx.grid.internal.workloads;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -17,7 +17,7 @@ import org.calx.service.ServiceRuntime;
 import org.calx.support.internal.limits.LimitReachedException;
 
 /** Stores jobs' output, with their secrets masked. */
-record JobLogs(Transactions transactions, GridClock clock, ServiceRuntime runtime, JobSecrets secrets) {
+public record JobLogs(Transactions transactions, GridClock clock, ServiceRuntime runtime, JobSecrets secrets) {
     private static final long LOGS_KEPT_S = Duration.ofDays(30).toSeconds();
 
     private static final int PIECES_PER_READ = 16;
@@ -25,7 +25,7 @@ record JobLogs(Transactions transactions, GridClock clock, ServiceRuntime runtim
     private static final byte[] CUT =
             "\n[the middle of output beyond 16 MiB is not kept]\n".getBytes(StandardCharsets.UTF_8);
 
-    void append(Job job, byte[] reported) {
+    public void append(Job job, byte[] reported) {
         job.attemptBytes += reported.length;
         byte[] data = reported.length == 0 ? reported : withinShare(job, reported);
         if (data.length == 0) {
@@ -95,7 +95,7 @@ record JobLogs(Transactions transactions, GridClock clock, ServiceRuntime runtim
     }
 
     /** Output from an offset on. */
-    Logs read(Job job, long offset) {
+    public Logs read(Job job, long offset) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         long firstStart = transactions
                 .sql()
@@ -124,7 +124,7 @@ record JobLogs(Transactions transactions, GridClock clock, ServiceRuntime runtim
                 ends.isEmpty() ? offset : Math.max(offset, ends.getLast()));
     }
 
-    void prune() {
+    public void prune() {
         transactions
                 .sql()
                 .update("DELETE FROM job_log WHERE time_s < ?", clock.outages().startS(clock.nowS(), LOGS_KEPT_S));

@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,20 +23,20 @@ import org.calx.grid.state.Table;
  * The workloads of one node, as claims on its GPUs after their paid hours. Hours that a workload's own account has on the node cover its
  * claim. Claims are derived from the node's bookings, so nothing is stored, and the cost does not grow with the fleet. Changes nothing.
  */
-final class Tenancy {
+public final class Tenancy {
     /** No sale takes a workload's GPUs sooner than this. */
-    static final long NOTICE_S = Duration.ofDays(Quoted.NOTICE_DAYS).toSeconds();
+    public static final long NOTICE_S = Duration.ofDays(Quoted.NOTICE_DAYS).toSeconds();
 
     /** How much a renewal adds. */
-    static final long STEP_S = Amounts.HOUR_S;
+    public static final long STEP_S = Amounts.HOUR_S;
 
     /** A workload's default budget pays for this long. */
-    static final long DEFAULT_BUDGET_S = Duration.ofDays(7).toSeconds();
+    public static final long DEFAULT_BUDGET_S = Duration.ofDays(7).toSeconds();
 
     /** A provider is bound to a workload's price this long. */
-    static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
+    public static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
 
-    static final long NEVER = Long.MAX_VALUE;
+    public static final long NEVER = Long.MAX_VALUE;
 
     private static final Comparator<Tenant> OLDEST_FIRST =
             Comparator.comparingLong(Tenant::startedS).thenComparingLong(tenant -> tenant.job.id);
@@ -82,9 +82,9 @@ final class Tenancy {
      * @param spareUnits those that can be sold without ever interrupting a workload
      * @param ownUnits the part of them on which the buyer's workloads would go on
      */
-    record Space(int units, int spareUnits, int ownUnits) {}
+    public record Space(int units, int spareUnits, int ownUnits) {}
 
-    Tenancy(Table<FirmContract> contracts, Node node, long nowS) {
+    public Tenancy(Table<FirmContract> contracts, Node node, long nowS) {
         this.contracts = contracts;
         this.node = node;
         this.nowS = nowS;
@@ -98,7 +98,7 @@ final class Tenancy {
     }
 
     /** @param isSold whether the hours were sold earlier, so that the notices for them have been given */
-    Space space(Want want, boolean isSold) {
+    public Space space(Want want, boolean isSold) {
         boolean isWorkload = want.purpose().isWorkload();
         if (want.tier() == Tier.SPOT || tenants.isEmpty() && !isWorkload) {
             int units = node.freeUnits(want.fromS(), want.toS(), want.tier() != Tier.SPOT);
@@ -166,13 +166,13 @@ final class Tenancy {
     }
 
     /** Whether a booking can last until a later time without taking GPUs from another workload inside its notice. */
-    boolean canExtend(Placement booking, long toS) {
+    public boolean canExtend(Placement booking, long toS) {
         tenants.removeIf(tenant -> tenant.booking == booking);
         return space(Want.rest(booking.lease, 0).during(booking.toS, toS), false).units >= booking.units;
     }
 
     /** When a new workload of this size would have to leave; {@link #NEVER} if nothing that is sold needs its GPUs. */
-    long soldS(Want want) {
+    public long soldS(Want want) {
         for (long atS : starts(want.toS(), NEVER)) {
             if (node.bookedUnits(atS, true) + units(claims(atS)) + want.units() > node.spec.units()
                     && !hasHoursFor(want, atS)) {
@@ -183,7 +183,7 @@ final class Tenancy {
     }
 
     /** For each workload that goes on, when sales first leave it no room, or {@link #NEVER}. Those that have had notice go first, then the newest. */
-    Map<Job, Long> displacements() {
+    public Map<Job, Long> displacements() {
         Map<Job, Long> timesS = new LinkedHashMap<>();
         tenants.stream().filter(Tenant::goesOn).forEach(tenant -> timesS.put(tenant.job, NEVER));
         for (long atS : timesS.isEmpty() ? List.<Long>of() : starts(nowS, NEVER)) {
@@ -213,7 +213,7 @@ final class Tenancy {
     }
 
     /** When its account's own hours next take a booking's workloads over; {@link #NEVER} if they do not. */
-    long coveredS(Placement booking) {
+    public long coveredS(Placement booking) {
         return starts(booking.toS, NEVER).stream()
                 .filter(atS -> uncovered(atS).stream().noneMatch(tenant -> tenant.booking == booking))
                 .findFirst()
@@ -264,7 +264,7 @@ final class Tenancy {
     }
 
     /** How many of a booking's units its account's workloads draw at a time. */
-    static int drawnUnits(Placement source, long atS) {
+    public static int drawnUnits(Placement source, long atS) {
         int units = 0;
         for (Placement booking : source.node.bookings) {
             for (Draw draw : booking.draws) {

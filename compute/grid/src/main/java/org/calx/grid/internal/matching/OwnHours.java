@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,17 +29,17 @@ import org.calx.grid.state.Placement;
  *
  * @param userId 0 for the whole account
  */
-record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
+public record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
 
     /** What a workload may have of a booking, before other workloads' draws. */
     private record Source(Placement booking, int units, long toS, long budgetPriceMicros) {}
 
-    OwnHours(Grid grid, int accountId, int userId) {
+    public OwnHours(Grid grid, int accountId, int userId) {
         this(grid, accountId, userId, Tier.STANDARD);
     }
 
     /** The same for a workload of another tier. */
-    OwnHours in(Tier workload) {
+    public OwnHours in(Tier workload) {
         return new OwnHours(grid, accountId, userId, workload);
     }
 
@@ -48,7 +48,7 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
         return workload != Tier.GUARANTEED || hours == Tier.GUARANTEED;
     }
 
-    boolean mayUse(Lease lease) {
+    public boolean mayUse(Lease lease) {
         return lease.holder() == accountId
                 && lease.isLive()
                 && lease.isCommitted()
@@ -61,7 +61,7 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
      *
      * @param taken how many units of a booking are kept for what names its lease
      */
-    List<Draw> idle(Placement placement, long fromS, long toS, ToIntFunction<Placement> taken) {
+    public List<Draw> idle(Placement placement, long fromS, long toS, ToIntFunction<Placement> taken) {
         Node node = placement.node;
         List<Source> sources = node.bookings.stream()
                 .filter(booking -> mayUse(booking.lease))
@@ -123,7 +123,7 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
      *
      * @param withWaiting whether those count that have no GPUs yet
      */
-    int takenUnits(Placement booking, boolean withWaiting) {
+    public int takenUnits(Placement booking, boolean withWaiting) {
         int units = 0;
         for (Placement each : booking.node.bookings) {
             Lease lease = each.lease;
@@ -144,12 +144,12 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
     }
 
     /** What a job uses of a placement of its lease. */
-    static int unitsOf(Job job, Placement placement) {
+    public static int unitsOf(Job job, Placement placement) {
         return job.carriedUnits > 0 ? job.carriedUnits : job.units > 0 ? job.units : placement.units;
     }
 
     /** A new workload's placement, if idle hours pay for at least a part of its start. */
-    Optional<Placement> place(Node node, int units, long fromS, long toS) {
+    public Optional<Placement> place(Node node, int units, long fromS, long toS) {
         if (node.isDown()
                 || node.state == NodeState.DRAINING
                 || node.hasMaintenance(fromS, fromS + 1)
@@ -167,7 +167,7 @@ record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
     }
 
     /** The nodes on which the user may use hours of a model at a time. */
-    Stream<Node> nodes(String model, long atS) {
+    public Stream<Node> nodes(String model, long atS) {
         return grid.leases.open().stream()
                 .filter(lease -> mayUse(lease) && lease.model.equals(model))
                 .flatMap(lease -> lease.during(atS, atS + 1).stream())

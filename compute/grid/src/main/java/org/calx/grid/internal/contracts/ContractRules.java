@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.contracts;
 
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
@@ -11,12 +11,12 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 
 /** What firm contracts change about ordinary leases. */
-record ContractRules(Grid grid) {
+public record ContractRules(Grid grid) {
     /** A lease that ends sooner after it is agreed leaves the curve little time to move. */
     private static final long MIN_TERM_S = 24 * Amounts.HOUR_S;
 
     /** Binds the provider of a new lease, if the venue has firm leases. Spot, a job's own lease and a disk promise no time. */
-    void bind(Lease lease) {
+    public void bind(Lease lease) {
         if (grid.hasFirmLeases
                 && lease.contractId == 0
                 && lease.tier != Tier.SPOT
@@ -27,7 +27,7 @@ record ContractRules(Grid grid) {
     }
 
     /** Notes the curve at which hours of a firm lease are agreed. Its provider owes any rise from there. */
-    void noteCurve(Lease lease, long fromS, long toS) {
+    public void noteCurve(Lease lease, long fromS, long toS) {
         Lease first = grid.leases.find(lease.contract()).orElse(lease);
         if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
             if (first.agreedCurveMicros.isEmpty()) {
@@ -45,7 +45,7 @@ record ContractRules(Grid grid) {
     }
 
     /** Binds the provider of a converted lease, whose rent is held whole. */
-    FirmContract makeFirm(Lease converted, Conversion conversion) {
+    public FirmContract makeFirm(Lease converted, Conversion conversion) {
         FirmContract contract = new FirmContract();
         contract.id = converted.id;
         contract.sign();
@@ -68,13 +68,13 @@ record ContractRules(Grid grid) {
     }
 
     /** Whether its hours belong to a tendered contract, whose whole rent a lender can count on. */
-    boolean isTakeOrPay(Lease lease) {
+    public boolean isTakeOrPay(Lease lease) {
         FirmContract contract = grid.contracts.get(lease.contract());
         return contract != null && contract.isTendered();
     }
 
     /** A brief outage must not free a buyer from a price that has become high. */
-    void requireReleasable(Lease lease) {
+    public void requireReleasable(Lease lease) {
         if (isTakeOrPay(lease)) {
             throw GridErrors.WRONG_STATE.because("the hours of contract " + lease.contract()
                     + " cannot be released; lost hours earn credits, and unwanted ones can be sold in the lease book:"
@@ -84,7 +84,7 @@ record ContractRules(Grid grid) {
     }
 
     /** A defaulter must not rent again at the lower price before it has paid. */
-    void requireNoClaim(int accountId) {
+    public void requireNoClaim(int accountId) {
         Account account = grid.accounts.get(accountId);
         if (account != null && account.hasContractClaims && account.owedMicros > 0) {
             throw GridErrors.WRONG_STATE.because("the account owes " + Amounts.decimal(account.owedMicros)

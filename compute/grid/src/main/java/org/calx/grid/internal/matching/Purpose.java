@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.FirmContract;
@@ -12,15 +12,15 @@ import org.calx.grid.state.Table;
  * @param ownerId the only user who may use the hours; 0 for the whole account
  * @param isWorkload whether a new workload rents them by the hour, as opposed to hours that any workload can use
  */
-record Purpose(int accountId, int ownerId, boolean isWorkload) {
-    static final Purpose ANYONE = hoursOf(0);
+public record Purpose(int accountId, int ownerId, boolean isWorkload) {
+    public static final Purpose ANYONE = hoursOf(0);
 
-    static Purpose hoursOf(int accountId) {
+    public static Purpose hoursOf(int accountId) {
         return new Purpose(accountId, 0, false);
     }
 
     /** The nodes that are set aside for a contract are its buyer's. */
-    static Purpose of(Table<FirmContract> contracts, Lease lease) {
+    public static Purpose of(Table<FirmContract> contracts, Lease lease) {
         if (lease.origin == Lease.Origin.AUCTION) {
             FirmContract contract = contracts.get(lease.id);
             return contract == null ? ANYONE : hoursOf(contract.accountId);

@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,9 +14,9 @@ import org.calx.grid.state.Placement;
 import org.calx.grid.state.Table;
 
 /** Placements for a window, divided into those that an order takes and the rest. None of them is booked. */
-record Slices(List<Placement> taken, List<Placement> rest) {
+public record Slices(List<Placement> taken, List<Placement> rest) {
     /** Takes nodes of the window's size, as many as there are, from the first placements. */
-    static Slices of(List<Placement> placements, Window window, int nodes) {
+    public static Slices of(List<Placement> placements, Window window, int nodes) {
         Slices slices = new Slices(new ArrayList<>(), new ArrayList<>());
         int needed = nodes;
         for (Placement placement : placements) {
@@ -33,30 +33,30 @@ record Slices(List<Placement> taken, List<Placement> rest) {
         return slices;
     }
 
-    static List<Placement> free(List<Packing.Room> rooms, long fromS, long toS) {
+    public static List<Placement> free(List<Packing.Room> rooms, long fromS, long toS) {
         return rooms.stream()
                 .map(room -> Placement.on(room.node(), room.units(), fromS, toS))
                 .toList();
     }
 
-    static Placement copy(Placement placement, int units, long fromS, long toS) {
+    public static Placement copy(Placement placement, int units, long fromS, long toS) {
         Placement copy = Placement.on(placement.node, units, fromS, toS);
         copy.costMicros = placement.costMicros;
         return copy;
     }
 
-    static int nodes(List<Placement> placements, Window window) {
+    public static int nodes(List<Placement> placements, Window window) {
         return placements.stream()
                 .mapToInt(placement -> placement.units / window.nodeGpus())
                 .sum();
     }
 
-    static int units(List<Placement> placements) {
+    public static int units(List<Placement> placements) {
         return placements.stream().mapToInt(placement -> placement.units).sum();
     }
 
     /** Standard hours on these placements, which share one cluster and one interval. */
-    static Match match(String model, List<Placement> placements, long priceMicros) {
+    public static Match match(String model, List<Placement> placements, long priceMicros) {
         Placement first = placements.getFirst();
         Want want = new Want(
                 model, units(placements), first.fromS, first.toS, Tier.STANDARD, GradeClass.C, null, priceMicros);
@@ -64,7 +64,7 @@ record Slices(List<Placement> taken, List<Placement> rest) {
     }
 
     /** The offer of a lease's rest as a match, if it is for exactly these units, and the time lies within one of its prices. */
-    static Optional<Match> matchResale(
+    public static Optional<Match> matchResale(
             GridClock clock, Customers customers, Table<Cluster> clusters, Lease offered, Want want) {
         Cluster cluster = clusters.get(offered.clusterId);
         boolean fits = want.tier() == Tier.STANDARD
@@ -94,7 +94,7 @@ record Slices(List<Placement> taken, List<Placement> rest) {
                 : Optional.empty();
     }
 
-    static List<Placement> copies(Lease lease, long fromS, long toS) {
+    public static List<Placement> copies(Lease lease, long fromS, long toS) {
         return lease.current(fromS).stream()
                 .map(placement -> Placement.on(placement.node, placement.units, fromS, toS))
                 .toList();

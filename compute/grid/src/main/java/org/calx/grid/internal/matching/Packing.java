@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.matching;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,7 +14,7 @@ import org.calx.grid.state.Placement;
 import org.calx.grid.state.Table;
 
 /** Chooses nodes within one cluster. */
-final class Packing {
+public final class Packing {
     /** By their effect on workloads; then nodes without spot leases, the tightest fit, and the lowest risk of failure. */
     private static final Comparator<Room> BEST_FIT = Comparator.comparing(Room::effect)
             .thenComparing(room -> room.space.spareUnits() < room.units())
@@ -23,7 +23,7 @@ final class Packing {
             .thenComparingDouble(Room::risk);
 
     /** What a sale means for running workloads, best first. */
-    enum Effect {
+    public enum Effect {
         /** A workload and hours of one account meet on the node. */
         JOINS,
         NONE,
@@ -43,12 +43,12 @@ final class Packing {
      *
      * @param preempts whether using all of them would preempt spot leases
      */
-    record Room(Node node, Tenancy.Space space, Effect effect, boolean preempts, double risk) {
-        int units() {
+    public record Room(Node node, Tenancy.Space space, Effect effect, boolean preempts, double risk) {
+        public int units() {
             return space.units();
         }
 
-        boolean isWhole() {
+        public boolean isWhole() {
             return units() == node.spec.units();
         }
 
@@ -66,7 +66,7 @@ final class Packing {
      * @param spares how many wholly free nodes to leave out
      * @param isSold whether the hours were sold earlier
      */
-    static List<Room> rooms(
+    public static List<Room> rooms(
             Cluster cluster, Want want, int spares, boolean isSold, GridClock clock, Table<FirmContract> contracts) {
         long nowS = clock.nowS();
         long realS = clock.realS();
@@ -98,7 +98,7 @@ final class Packing {
     }
 
     /** A match displaces if it does so on any node, and otherwise joins if it does on any. */
-    static Effect effect(Match match, GridClock clock, Table<FirmContract> contracts) {
+    public static Effect effect(Match match, GridClock clock, Table<FirmContract> contracts) {
         List<Effect> effects = match.placements().stream()
                 .map(each -> Effect.of(
                         new Tenancy(contracts, each.node, clock.nowS()).space(match.want(), false), each.units))
@@ -107,7 +107,7 @@ final class Packing {
     }
 
     /** One node if one has the room; otherwise whole nodes and at most one part of a node. Scattered units are never added up. */
-    static Optional<List<Placement>> pack(Cluster cluster, Want want, List<Room> available) {
+    public static Optional<List<Placement>> pack(Cluster cluster, Want want, List<Room> available) {
         List<Room> rooms = new ArrayList<>(available);
         List<Placement> placements = new ArrayList<>();
         int needed = want.units();

@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.internal.leases;
 
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Notifier;
@@ -7,12 +7,12 @@ import org.calx.grid.state.Lease;
 import org.calx.service.account.Notice;
 
 /** Notifies the holder of paid hours as soon as their machines fail without a spare, whether or not anything runs on them. */
-record FailureNotices(Transactions transactions, GridClock clock, Notifier notifier) {
+public record FailureNotices(Transactions transactions, GridClock clock, Notifier notifier) {
     /** A shorter fault is usually a previous tenant that is still being stopped. */
     private static final long MIN_FAULT_S = 120;
 
     /** Call it after each attempt to repair a lease. */
-    void review(Lease lease) {
+    public void review(Lease lease) {
         long nowS = clock.nowS();
         boolean hasFailed = lease.fault != null && nowS - lease.faultS >= MIN_FAULT_S
                 || lease.current(nowS).stream().anyMatch(placement -> placement.node.isDown());
