@@ -208,13 +208,12 @@ public final class Grid implements Transactions {
         return clock.outages();
     }
 
-    /** Runs work in a transaction and stores the documents that it changed. If it fails, memory is restored from the store. */
     @Override
     public <T> T transact(Supplier<T> work) {
         return transact(null, work);
     }
 
-    /** The same within a transaction of the runtime, unless that is null. */
+    /** Runs work in the runtime's open transaction, or in a new one if that is null, and stores the changed documents. */
     public <T> T transact(Transaction open, Supplier<T> work) {
         nowS();
         try {

@@ -36,6 +36,7 @@ public record ArchiveSettings(
         return read(venue, Upkeep.ofOwnSite(venue));
     }
 
+    /** Reads the section; empty if the file has none. */
     public static Optional<ArchiveSettings> read(VenueFolder venue, ConfigFile file) {
         if (!file.has(KEY)) {
             return Optional.empty();

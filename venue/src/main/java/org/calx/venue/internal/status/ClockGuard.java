@@ -65,6 +65,7 @@ public final class ClockGuard {
         }
     }
 
+    /** Rejects a start with a clock that is too far from the log's end, unless an operator has confirmed it. */
     public static void check(VenueFolder folder, Instant logEnd, Instant now) {
         if (Duration.between(logEnd, now).abs().compareTo(RESTART) <= 0
                 || !ProcessFiles.hasRules(folder)

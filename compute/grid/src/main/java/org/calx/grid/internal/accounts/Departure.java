@@ -15,6 +15,7 @@ import org.calx.service.Erasure;
 /** What keeps a buyer or provider from leaving, and what is erased after they have. Both run in a transaction. */
 public record Departure(Grid grid) {
 
+    /** Describes each thing that keeps an account from closing. */
     public List<String> obligations(int accountId) {
         List<String> found = new ArrayList<>();
         grid.leases.open().stream()
@@ -56,6 +57,7 @@ public record Departure(Grid grid) {
         return found;
     }
 
+    /** Deletes or blanks the personal data of a closed account. */
     public Erasure erase(int accountId) {
         grid.sql().update("DELETE FROM job_log WHERE job IN (SELECT id FROM job WHERE account = ?)", accountId);
         grid.sql().update("DELETE FROM folder WHERE account = ?", accountId);

@@ -59,6 +59,7 @@ public final class ContractHedges {
         this.contracts = contracts;
     }
 
+    /** Sends the hedges that differ from the exchange's, unless earlier ones are unanswered. */
     public void doWork() {
         inFlight.removeIf(CompletableFuture::isDone);
         var venue = runtime.venue();

@@ -48,6 +48,7 @@ public final class LeaseTotals {
         this.contracts = contracts;
     }
 
+    /** Returns an account's GPU leases, summed by model and UTC month. */
     public LeaseMonths of(int accountId) {
         transactions
                 .sql()

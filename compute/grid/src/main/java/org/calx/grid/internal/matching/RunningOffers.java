@@ -41,20 +41,20 @@ public record RunningOffers(Transactions transactions, GridClock clock, Table<Cl
     }
 
     /** Counts the hours of a stored lease against the offer that has priced its match, if one has. */
-    void use(Match match, Lease lease) {
+    public void use(Match match, Lease lease) {
         if (match.offer() != null && match.offer().order().isRunning) {
             use(match.offer().order(), lease, match.want().fromS(), match.want().toS());
         }
     }
 
-    void use(Order offer, Lease lease, long fromS, long toS) {
+    public void use(Order offer, Lease lease, long fromS, long toS) {
         transactions.changed(offer).uses.removeIf(use -> use.toS() <= clock.nowS());
         offer.uses.add(new Order.Use(lease.id, lease.units, fromS, toS));
         transactions.changed(lease).takeOfferPrice();
     }
 
     /** Puts the hours that a lease has lost at its end on offer again. */
-    void giveBack(Lease lease) {
+    public void giveBack(Lease lease) {
         List<Order> offers = lease.hasOfferPrice ? clusters.require(lease.clusterId).runningOffers : List.of();
         for (Order offer : offers) {
             if (offer.uses.removeIf(use -> use.leaseId() == lease.id && use.toS() > lease.endS)) {

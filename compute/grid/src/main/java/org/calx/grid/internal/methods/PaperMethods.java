@@ -47,6 +47,7 @@ public record PaperMethods(GridService service, ServiceMethods<Grid> methods, Ac
     record ChargedLease(
             @Field(value = "The lease's number.", min = 1) long leaseId) {}
 
+    /** What a lease has been charged. */
     public record LeaseCharges(
             @Field("Metered time, less credits and corrections.")
             BigDecimal usage,

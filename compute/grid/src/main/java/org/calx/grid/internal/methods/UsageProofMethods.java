@@ -26,6 +26,7 @@ public record UsageProofMethods(GridService service, ServiceMethods<Grid> method
 
     private static final String BLINDING = "A".repeat(43) + "=";
 
+    /** Declares the methods. */
     public void declare() {
         methods.stored(
                 query(

@@ -34,6 +34,7 @@ public record Listings(Grid grid) {
     /** A time beyond this is one in milliseconds. */
     private static final long MAX_END_S = Instant.parse("2200-01-01T00:00:00Z").getEpochSecond();
 
+    /** Lists or unlists a cluster, or one of its nodes. */
     public void set(Cluster cluster, OfferTerms terms) {
         String node = nodeName(cluster, terms.node());
         if (terms.endS().isPresent() && !terms.listed()) {
@@ -66,6 +67,7 @@ public record Listings(Grid grid) {
         return node.orElse(ALL_NODES);
     }
 
+    /** Returns what a provider sees of its cluster's listing. */
     public ClusterOffer view(Cluster cluster) {
         long endS = cluster.calendar.endS(ALL_NODES);
         Map<Long, List<Instance>> keptByNode = grid.instances.open().stream()

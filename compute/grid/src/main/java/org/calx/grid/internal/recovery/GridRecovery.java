@@ -85,6 +85,7 @@ public final class GridRecovery implements DealHooks {
         lostRent = new LostRent(grid, settlement, lostLeases);
     }
 
+    /** Registers the kinds of open items, their remedies and their methods. */
     public void declare(ServiceApi api) {
         Recovery recovery = grid.runtime.recovery();
         recovery.offer(api);

@@ -138,6 +138,7 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
 
     private final GridSchedule schedule = new GridSchedule(this);
 
+    /** Builds the parts on a grid whose settings are complete. */
     public GridService(
             Grid grid, FileStore files, JobSecrets secrets, long disputeDeadlineS, Function<Tunnels, Relay> relay) {
         this.grid = grid;

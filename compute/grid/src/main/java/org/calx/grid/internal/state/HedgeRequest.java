@@ -2,7 +2,6 @@ package org.calx.grid.internal.state;
 
 import java.util.List;
 import org.calx.grid.api.Trading.OrderSide;
-import org.calx.grid.internal.api.HedgeRequestApi;
 import org.calx.grid.internal.api.HedgeRequestApi.HedgeRequestState;
 import org.calx.grid.state.Document;
 import org.calx.model.Currency;

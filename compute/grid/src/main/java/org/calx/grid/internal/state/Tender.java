@@ -3,7 +3,6 @@ package org.calx.grid.internal.state;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.calx.grid.internal.api.ContractApi;
 import org.calx.grid.internal.api.ContractApi.TenderTerms;
 import org.calx.grid.state.Document;
 

@@ -28,6 +28,7 @@ import org.calx.grid.state.Grid;
 
 /** What the parties see of tenders and firm contracts. */
 public record ContractViews(Grid grid, Tenders tenders) {
+    /** Returns a tender with the answers that an account may see. */
     public TenderView view(Tender tender, int accountId) {
         boolean isOwn = tender.accountId == accountId;
         List<TenderAnswer> answers = tender.answers.stream()
@@ -71,6 +72,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
                                         draft.months.getLast().endS))));
     }
 
+    /** Returns a contract as an account sees it, valued on today's curve. */
     public FirmContractView view(FirmContract contract, int accountId) {
         ContractValue value = grid.contractValues.of(contract);
         Cluster cluster = grid.cluster(contract.clusterId);

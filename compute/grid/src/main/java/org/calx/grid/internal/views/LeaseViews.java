@@ -14,6 +14,7 @@ import org.calx.grid.state.Table;
 /** What a lease's buyer and seller see. */
 public record LeaseViews(GridClock clock, Table<Cluster> clusters, Leases leases, Carbon carbon) {
 
+    /** Returns a lease as it is now. */
     public LeaseView of(Lease lease) {
         Cluster cluster = clusters.require(lease.clusterId);
         long joules = lease.energyJ.values().stream()

@@ -28,6 +28,7 @@ import org.calx.service.internal.tax.TaxTerms;
 public record WholePrices(Grid grid, int buyer) {
     private static final long DAY_S = Duration.ofDays(1).toSeconds();
 
+    /** Returns what a purchase costs its buyer in all. */
     public WholePrice of(Purchase purchase) {
         long micros = micros(purchase.total());
         long feeMicros = micros * grid.settings.releaseFeePercent() / 100;
@@ -51,6 +52,7 @@ public record WholePrices(Grid grid, int buyer) {
                 micros(quoted.releaseFee().orElse(BigDecimal.ZERO))));
     }
 
+    /** Adds the whole price to an instance's quote. */
     public Quoted.InstanceQuote addTo(Quoted.InstanceQuote quoted) {
         Instancing.InstanceQuote quote = quoted.quote();
         long runS = quote.hours().multiply(BigDecimal.valueOf(Amounts.HOUR_S)).longValue();

@@ -25,6 +25,7 @@ public record JobLogs(Transactions transactions, GridClock clock, ServiceRuntime
     private static final byte[] CUT =
             "\n[the middle of output beyond 16 MiB is not kept]\n".getBytes(StandardCharsets.UTF_8);
 
+    /** Stores a job's next output, and drops the middle of a log that has grown too long. */
     public void append(Job job, byte[] reported) {
         job.attemptBytes += reported.length;
         byte[] data = reported.length == 0 ? reported : withinShare(job, reported);

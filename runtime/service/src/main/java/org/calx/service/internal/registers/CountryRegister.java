@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.calx.service.Problem;
 import org.calx.service.internal.facts.FactClient;
-import org.calx.service.internal.facts.SharedFacts;
 import org.calx.service.internal.facts.SharedFacts.Countries;
 import org.calx.service.internal.facts.SharedFacts.Country;
 import org.calx.service.method.NoParams;

@@ -6,7 +6,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.calx.service.internal.facts.RelatedParties;
-import org.calx.service.internal.facts.SharedFacts;
 import org.calx.service.internal.facts.SharedFacts.Group;
 
 /** The parties that result when overlapping groups are merged. Immutable. */
