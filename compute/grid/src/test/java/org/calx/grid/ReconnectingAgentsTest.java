@@ -173,4 +173,16 @@ class ReconnectingAgentsTest extends OwnHoursTestBase {
 
         assertThat(box().state()).isEqualTo(InstanceState.RUNNING);
     }
+
+    @Test
+    void aJobPaysFromTheReleaseOfItsHoursAlthoughTheVenueStopsRightAfterIt() {
+        long hoursId = rent(2, 0, 10).leaseId();
+        long jobId = run(2, "hours", 6);
+        passSeconds();
+        long leaseId = call("get_job", "job_id", jobId).at("/job/lease_id").asLong();
+        call("release", "lease_id", hoursId);
+        market.skip(HOUR);
+        passUndisturbed(jobId, HOUR);
+        assertThat(market.lease(ALICE, leaseId).usedS()).isEqualTo(2 * 2 * HOUR);
+    }
 }

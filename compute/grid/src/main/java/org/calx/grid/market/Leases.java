@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Demand;
@@ -55,6 +56,7 @@ public final class Leases implements Hours {
     private final Rentals rentals;
     private final LostLeases lostLeases;
     private final UserBudgets userBudgets;
+    private Consumer<Lease> releaseListener = _ -> {};
 
     /** Runs the leases of this grid. */
     public Leases(Grid grid, Matcher matcher, Pricing pricing, Escrow escrow, Settlement settlement, Bills bills) {
@@ -280,6 +282,12 @@ public final class Leases implements Hours {
         }
         fees.charge(lease);
         end(lease, "released");
+        releaseListener.accept(lease);
+    }
+
+    /** Sets what else must change in the transaction of a release. */
+    void onRelease(Consumer<Lease> listener) {
+        releaseListener = listener;
     }
 
     /** What {@link #release} costs now. */

@@ -61,6 +61,8 @@ public final class Lifecycle {
         successions = new Successions(grid, leases);
         fallbacks = new Fallbacks(grid, grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
         draws = new Draws(grid, leases, repairs, fallbacks, new LostLeases(grid), new UserBudgets(grid));
+        // An outage before the next review would leave workloads on released hours, which nobody pays for.
+        leases.onRelease(draws::review);
         jobRentals = new JobRentals(grid, leases.matcher, leases);
         failureNotices = new FailureNotices(grid, grid.clock, grid.notifier);
         preemptions = new Preemptions(grid, leases);
