@@ -41,12 +41,28 @@ final class Breakdowns {
                                                 fail(scene, turn, cluster, List.of(turn.pick(cluster.nodes)))),
                                 "release")
                         .fault(),
+                actions.of("outage-at-release", 0.05, Breakdowns::releaseBeforeOutage, "release")
+                        .fault(),
                 actions.of("renege", 0.1, Breakdowns::renege, "release").by(Trait.PROFIT_SEEKING));
     }
 
     private static Optional<Cluster> any(Scene scene, Turn turn) {
         return turn.any(
                 scene.clusters.listed().stream().filter(Cluster::isWhole).toList());
+    }
+
+    /** The venue goes down before an agent has heard of a release. */
+    private static void releaseBeforeOutage(Scene scene, Turn turn) {
+        scene.withLease(
+                turn,
+                lease -> lease.usedS() > 0 && !scene.deals.of(lease.leaseId()).isOfContract(),
+                (buyer, lease) -> {
+                    buyer.call(Scene.GRID + "release", "'lease_id': %s", lease.leaseId());
+                    scene.world.areas().stream()
+                            .flatMap(area -> area.actions().stream())
+                            .filter(action -> "fault.outage".equals(action.name()))
+                            .forEach(outage -> outage.body().accept(turn));
+                });
     }
 
     private static void cutPower(Scene scene, Cluster cluster, Duration time) {
@@ -56,22 +72,22 @@ final class Breakdowns {
 
     /** Fails nodes for up to five days. Some of their buyers leave. */
     private static void fail(Scene scene, Turn turn, Cluster cluster, List<String> nodes) {
-        nodes.forEach(cluster.engine::fail);
-        cluster.agent.wake();
-        repairAfter(
-                scene,
-                cluster,
-                "the nodes " + nodes + " of " + cluster.name,
-                Duration.ofHours(2L * Draws.hours(turn, 60)));
+        fail(scene, cluster, nodes, Duration.ofHours(2L * Draws.hours(turn, 60)));
         scene.world.later(
                 Duration.ofHours(1),
                 "leaving failed nodes",
                 () -> scene.withLease(
                         turn,
                         lease -> lease.provider().equals(cluster.name)
-                                && !scene.deals.of(lease.leaseId()).isOfContract
+                                && !scene.deals.of(lease.leaseId()).isOfContract()
                                 && lease.nodes().stream().anyMatch(slot -> nodes.contains(slot.node())),
                         (buyer, lease) -> Renters.release(scene, buyer, lease)));
+    }
+
+    static void fail(Scene scene, Cluster cluster, List<String> nodes, Duration time) {
+        nodes.forEach(cluster.engine::fail);
+        cluster.agent.wake();
+        repairAfter(scene, cluster, "the nodes " + nodes + " of " + cluster.name, time);
     }
 
     /** A provider takes its machines away if it has sold hours for much less than they would fetch today. */

@@ -14,11 +14,15 @@ import org.calx.api.client.SigningKey;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Signatures;
+import org.calx.grid.protocol.Usage;
 import org.calx.grid.state.Digests;
 import org.calx.provider.Disk;
 import org.calx.provider.agent.Provider;
 import org.calx.provider.agent.internal.SteppedAgent;
 import org.calx.provider.telemetry.Report;
+import org.calx.service.method.ApiJson;
+import tools.jackson.databind.JsonNode;
 
 /** A customer's machines with their agent. Its files lie outside the venue, so it remembers what the venue forgets. */
 final class Cluster {
@@ -53,14 +57,31 @@ final class Cluster {
         String token =
                 turn.call("private/grid.create_join_token", "").get("token").asString();
         Enrolment.Join join = new Enrolment.Join(
-                token, secret, world.venue().run(this::publicKey), name, REGION, "simulated", "infiniband", true);
+                token,
+                secret,
+                world.venue().run(() -> key().publicKey().hex()),
+                name,
+                REGION,
+                "simulated",
+                "infiniband",
+                true);
         joined = owner.api().call("public/grid.agent_join", join, Enrolment.Joined.class);
         agent = new AgentProcess(world, this);
     }
 
-    private String publicKey() {
+    /** Reports an interval past the agent, with the cluster's own key. */
+    void report(long sequence, Usage.Interval interval) {
+        Usage.Report report = new Usage.Report(sequence, List.of(interval), List.of());
+        String signature = world.venue().run(() -> Signatures.sign(key(), id(), report));
+        owner.api()
+                .call(
+                        "public/grid.agent_report_usage",
+                        ApiJson.MAPPER.<JsonNode>valueToTree(new Usage.ReportUsage(secret, report, signature)));
+    }
+
+    private SigningKey key() {
         try {
-            return SigningKey.open(folder.resolve("signing.key")).publicKey().hex();
+            return SigningKey.open(folder.resolve("signing.key"));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

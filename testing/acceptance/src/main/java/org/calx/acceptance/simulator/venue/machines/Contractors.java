@@ -14,7 +14,7 @@ import tools.jackson.databind.JsonNode;
 /** Buyers and providers of firm contracts, their guarantors, and those who stop paying. */
 final class Contractors {
     private static final String CONTRACT = "'contract_id': %s";
-    private static final long MAX_MONTH_S = 31 * Draws.DAY_S;
+    static final long MAX_MONTH_S = 31 * Draws.DAY_S;
 
     /** More would leave no machines for other deals. */
     private static final int MAX_CONTRACTS = 2;
@@ -72,7 +72,7 @@ final class Contractors {
                                 .distinct()
                                 .count()
                         < MAX_CONTRACTS;
-        boolean isFixed = turn.chance(0.8);
+        boolean isFixed = turn.chance(0.65);
         int gpus = Draws.gpus(turn);
         int months = turn.pick(List.of(1, 2, 2, 3, 12, 24, 36));
         if (turn.chance(0.3)) {
@@ -84,16 +84,7 @@ final class Contractors {
                             turn.customer().accountId(),
                             turn.pick(List.of("a", "b", "c")));
         }
-        JsonNode id = turn.call(
-                        GRID + "post_tender",
-                        "'request_id': '%s', 'terms': {'model': '%s', 'gpus': %s, 'start_s': %s, 'months': %s, 'pricing': '%s'}",
-                        Draws.id(turn),
-                        Draws.model(scene.world),
-                        gpus,
-                        Draws.laterS(turn, 72),
-                        months,
-                        isFixed ? "fixed" : "index")
-                .get("tender_id");
+        JsonNode id = post(scene, turn, gpus, Draws.laterS(turn, 72), months, isFixed);
         BigDecimal maxRent = Money.value(Draws.price(turn, 1.5, 2), gpus * months * MAX_MONTH_S);
         for (Turn provider : providers) {
             if (isWanted && provider.customer() != turn.customer()) {
@@ -119,7 +110,22 @@ final class Contractors {
                         () -> turn.call(GRID + "cancel_tender", "'tender_id': %s", id));
     }
 
-    private static void sign(Scene scene, Turn turn, JsonNode tenderId, JsonNode answer) {
+    /** Returns the number of the new tender. */
+    static JsonNode post(Scene scene, Turn turn, int gpus, long startS, int months, boolean isFixed) {
+        return turn.call(
+                        GRID + "post_tender",
+                        "'request_id': '%s', 'terms': {'model': '%s', 'gpus': %s, 'start_s': %s, 'months': %s, 'pricing': '%s'}",
+                        Draws.id(turn),
+                        Draws.model(scene.world),
+                        gpus,
+                        startS,
+                        months,
+                        isFixed ? "fixed" : "index")
+                .get("tender_id");
+    }
+
+    /** Returns the number of the contract. */
+    static JsonNode sign(Scene scene, Turn turn, JsonNode tenderId, JsonNode answer) {
         payIn(
                 turn,
                 answer.get("first_instalment")
@@ -143,6 +149,7 @@ final class Contractors {
                     scene.deals.read(
                             turn.customer(), contract.at("/months/0/lease_id").asLong()));
         }
+        return signed.get("contract_id");
     }
 
     /** Takes each test of damages one step further: asking for it, answering, or signing. */
@@ -201,7 +208,7 @@ final class Contractors {
         if (contract.get("buyer".equals(side) ? "provider_security" : "buyer_security")
                 .hasNonNull("call_due_s")) {
             party.call(GRID + "terminate_contract", CONTRACT, id);
-        } else if (party.chance(0.8)) {
+        } else if (party.chance(0.5)) {
             scene.allow(party, BigDecimal.ZERO);
             party.call(GRID + "pay_contract", CONTRACT, id);
         } else {

@@ -107,7 +107,7 @@ final class Converters {
                     GRID + "convert", "'request_id': '%s', 'quote_id': %s, 'lots': 1", Draws.id(buyer), quoteId);
             Deal deal = scene.deals.of(conversion.get("lease_id").asLong());
             deal.quoted(sum.get("price").decimalValue(), rent);
-            deal.isOfContract = true;
+
             scene.awaitHolds();
         } finally {
             provider.call(GRID + "cancel_basis", "'quote_id': %s", quoteId);

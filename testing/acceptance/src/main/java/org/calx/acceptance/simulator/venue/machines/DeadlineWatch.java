@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Set;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
-import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.provider.engine.Run;
+import org.calx.service.internal.journal.PostedEntry;
 import tools.jackson.databind.JsonNode;
 
 /** A job with a deadline costs no more than its quote. It is done in time unless machines or the venue fail, or its owner ends it. */
@@ -33,10 +33,8 @@ final class DeadlineWatch implements Check {
     }
 
     @Override
-    public void onIncident(Incident incident) {
-        if (History.isLoss(incident)) {
-            open.clear();
-        }
+    public void onStoreBack(String service, List<PostedEntry> lost) {
+        open.removeIf(each -> scene.store.jobs.get(each.job.jobId()) == null);
     }
 
     @Override
@@ -76,7 +74,12 @@ final class DeadlineWatch implements Check {
 
     private boolean isExcused(Promised promised, JsonNode view) {
         Workload job = promised.job;
-        return view.path("message").asString("").matches("cancelled by.*|.*: released.*")
+        boolean isOwnWish = scene.history
+                .callsOf(job.owner(), "cancel_job", "release")
+                .map(Call::params)
+                .anyMatch(params -> params.path("job_id").asLong(0) == job.jobId()
+                        || params.path("lease_id").equals(view.get("lease_id")));
+        return isOwnWish
                 || investigated.contains(job.owner().accountId())
                 || !scene.history.wasCalm(job.submittedS(), promised.dueS)
                 || scene.clusters.truths().anyMatch(truth -> truth.wasDown(job.submittedS(), promised.dueS));

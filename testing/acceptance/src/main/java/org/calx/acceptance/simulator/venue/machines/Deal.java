@@ -1,26 +1,26 @@
 package org.calx.acceptance.simulator.venue.machines;
 
 import java.math.BigDecimal;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.LinkedHashSet;
-import java.util.NavigableSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.rent.GridStore;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.state.Lease;
+import org.calx.service.internal.journal.Period;
 
 /** A lease, with what its buyer has been shown of it. */
 final class Deal {
-    private static final Pattern MAINTENANCE = Pattern.compile("^maintenance from (\\S+) to (\\S+);");
+    /** The leases whose idle hours it has used. */
+    final Set<Long> lenderIds = new TreeSet<>();
 
-    /** All the prices that it has had. */
-    final NavigableSet<BigDecimal> prices = new TreeSet<>();
-
-    /** All its notes, of which a view has only the latest. */
-    final Set<String> notes = new LinkedHashSet<>();
+    /** The time that its buyer has disputed or its provider has taken back. */
+    final List<Period> contested = new ArrayList<>();
 
     /** Null until the daily reading. */
     Customer buyer;
@@ -33,58 +33,54 @@ final class Deal {
     /** The sum of its quotes and budgets; null if that is unknown. */
     BigDecimal maxTotal;
 
-    /** Whether the market has forgotten a part of its life, so that its payments and its bill need not agree. */
-    boolean hasLostHistory;
+    private final GridStore store;
+    private final long id;
 
-    boolean isOfContract;
-
-    /** The GPU-seconds that its buyer has given up. */
-    long releasedUnitS;
-
-    /** The earlier lease that it continues; 0 for none. */
-    long continuedId;
-
-    /** The number by which its provider's machines know it. */
-    long place() {
-        return continuedId == 0 ? id() : continuedId;
-    }
-
-    /** Whether it is a workload's, and other leases have paid for some of it. */
-    boolean usesOwnHours() {
-        return noted("which are not billed here");
+    Deal(GridStore store, long id) {
+        this.store = store;
+        this.id = id;
     }
 
     long id() {
-        return view.leaseId();
+        return id;
     }
 
-    boolean noted(String words) {
-        return notes.stream().anyMatch(note -> note.contains(words));
+    /** Null if the market has lost it. */
+    Lease stored() {
+        return store.leases.get(id);
     }
 
-    /** The length of all maintenance that was announced for it, called off or not. */
-    long maintenanceS() {
-        return notes.stream()
-                .flatMap(note -> MAINTENANCE.matcher(note).results())
-                .mapToLong(window -> Duration.between(Instant.parse(window.group(1)), Instant.parse(window.group(2)))
-                        .toSeconds())
+    /** The number by which its provider's machines know it. */
+    long place() {
+        return stored().place();
+    }
+
+    /** Whether it is a month of a contract, or converted from futures. */
+    boolean isOfContract() {
+        return stored().origin == Lease.Origin.HEDGE;
+    }
+
+    /** Whether it gives its buyer machines, unlike a disk, a bid or a provider's nodes that wait for a sale. */
+    boolean isOfMachines() {
+        Lease lease = stored();
+        return lease.origin != Lease.Origin.DISK
+                && lease.origin != Lease.Origin.AUCTION
+                && lease.state != LeaseState.PENDING
+                && lease.state != LeaseState.REJECTED;
+    }
+
+    /** The unit-seconds of its entries of some types. */
+    long postedUnitS(GridEntryType... types) {
+        return Stream.of(types)
+                .flatMap(type -> store.entries(type, stored()))
+                .mapToLong(entry -> entry.period().quantity())
                 .sum();
     }
 
-    boolean isDisk() {
-        return "disk".equals(view.model());
-    }
-
-    boolean isOpen() {
-        return view.state() != LeaseState.SETTLED && view.state() != LeaseState.REJECTED;
-    }
-
-    /** Whether it gives its buyer machines, unlike a bid or a provider's nodes that wait for a sale. */
-    boolean isOfMachines() {
-        return !isDisk()
-                && view.state() != LeaseState.PENDING
-                && view.state() != LeaseState.REJECTED
-                && !noted("set aside");
+    /** What its entries of one type have taken from its buyer. */
+    long paidMicros(GridEntryType type) {
+        return GridStore.sumMicros(
+                store.entries(type, stored()), leg -> "rent".equals(leg.from().name()));
     }
 
     /** Records the quote at which it was bought. The total may be null. */
@@ -95,13 +91,12 @@ final class Deal {
 
     /** Records that its buyer has accepted more hours. */
     void quotedMore(BigDecimal price, BigDecimal total) {
-        prices.add(price);
         maxPrice = maxPrice == null ? null : maxPrice.max(price);
         maxTotal = maxTotal == null ? null : maxTotal.add(total);
     }
 
     @Override
     public String toString() {
-        return "lease " + id() + " of " + buyer;
+        return "lease " + id + " of " + buyer;
     }
 }

@@ -4,11 +4,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
+import org.calx.acceptance.simulator.venue.rent.Hours;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Rows;
+import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiJson;
 
 /** Compares the hours that were sold, those that the engines delivered, and those that the venue counts. */
@@ -60,7 +67,7 @@ record DeliveredHours(Scene scene) implements Check {
         long unpaidS = (faults > 0 ? Math.min(deliveredS, soldS) : deliveredS)
                 - concededUnitS(deal)
                 - carriedUnitS(deal, fromS, toS)
-                - preemptedUnitS(deal, toS)
+                - overrunUnitS(deal, toS)
                 - slackS
                 - lease.usedS();
         if (unpaidS > 0
@@ -76,12 +83,69 @@ record DeliveredHours(Scene scene) implements Check {
                     causes);
         }
 
-        boolean couldDeliver = faults == 0
-                && !deal.hasLostHistory
-                && !deal.noted("bought in")
-                && !deal.noted("preempted")
-                && !scene.wasDown(lease.provider(), fromS, toS);
-        if (couldDeliver && !scene.isOfJob(lease) && deliveredS < soldS - slackS) {
+        if (faults == 0 && !scene.isOfJob(lease)) {
+            checkUsable(deal, toS, slackS);
+        }
+        checkOverrun(deal, slackS);
+        scene.world.tally().judged("delivered-hours");
+    }
+
+    /** The venue pays for the hours that ran on because it was away, unless buyer and provider could have arranged them. */
+    private void checkOverrun(Deal deal, long slackS) {
+        long ranUnitS = overrunUnitS(deal, scene.nowS());
+        long paidUnitS = deal.postedUnitS(GridEntryType.OUTAGE_USAGE);
+        Customer provider = scene.clusters.named(deal.view.provider()).orElseThrow().owner;
+        boolean mayBeArranged = provider == deal.buyer
+                || provider.is(Trait.RELATED) && deal.buyer.is(Trait.RELATED)
+                || scene.history
+                        .calls("admit_provider")
+                        .anyMatch(call -> call.params().get("account_id").asInt() == provider.accountId());
+        boolean isDue = !mayBeArranged
+                && !hasUnsentReports(deal.view)
+                && scene.history.wasCalm(scene.nowS(), scene.nowS())
+                && scene.history.faults(deal.view.startS(), deal.view.endS()).noneMatch(History::isLoss);
+        if (paidUnitS > ranUnitS + slackS || isDue && paidUnitS < ranUnitS - slackS) {
+            scene.violate(
+                    Promise.NOBODY_PAYS_FOR_ANOTHER,
+                    "wrong-outage-hours",
+                    deal,
+                    "ran on for %d GPU-seconds, and the venue pays %d".formatted(ranUnitS, paidUnitS));
+        }
+    }
+
+    /** What nodes delivered unbilled up to a time, because a fault kept from their agent that the lease had given them up. */
+    private long overrunUnitS(Deal deal, long maxS) {
+        long unitS = 0;
+        long countedS = 0;
+        for (Placement node : deal.stored().placements) {
+            long fromS = Math.max(countedS, node.toS);
+            long toS = scene.history.heardS(node.toS, Math.min(maxS, node.plannedToS));
+            if (fromS < toS) {
+                long billedUnitS = scene.store
+                        .leases
+                        .all()
+                        .filter(lease -> lease.place() == deal.place())
+                        .mapToLong(lease -> Hours.usedUnitS(lease, fromS, toS))
+                        .sum();
+                unitS += Math.max(0, deliveredUnitS(deal, fromS, toS) - billedUnitS);
+                countedS = toS;
+            }
+        }
+        return unitS;
+    }
+
+    private void checkUsable(Deal deal, long toS, long slackS) {
+        Lease lease = deal.stored();
+        boolean hasFailed = lease.placements.stream()
+                .anyMatch(node -> scene.wasDown(scene.store.clusters.get(node.clusterId).name, lease.startS, toS));
+        // A spot lease has no nodes while it is preempted.
+        long soldS = lease.tier == Tier.SPOT
+                ? lease.placements.stream()
+                        .mapToLong(node -> node.units * (Math.min(toS, node.toS) - node.fromS))
+                        .sum()
+                : lease.units * (toS - lease.startS);
+        long deliveredS = deliveredUnitS(deal, lease.startS, toS);
+        if (!hasFailed && deliveredS < soldS - slackS) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "sold-hours-unusable",
@@ -106,22 +170,9 @@ record DeliveredHours(Scene scene) implements Check {
 
     /** Jobs that outlast their lease run on their owner's other hours, which are billed. In a fault their agent learns that only later. */
     private long carriedUnitS(Deal deal, long fromS, long toS) {
-        if (deal.continuedId == 0 || !deal.usesOwnHours()) {
+        if (deal.place() == deal.id() || deal.lenderIds.isEmpty()) {
             return 0;
         }
-        return untilRepairUnitS(deal, fromS, toS);
-    }
-
-    /** Its buyer was told that billing has stopped, as after a release. */
-    private long preemptedUnitS(Deal deal, long toS) {
-        return deal.view.notes().stream()
-                .filter(note -> note.text().startsWith("preempted"))
-                .mapToLong(note -> untilRepairUnitS(deal, note.timeS(), toS))
-                .sum();
-    }
-
-    /** What a lease got from a time on, while a fault kept the news of that time from its agent. */
-    private long untilRepairUnitS(Deal deal, long fromS, long toS) {
         return deliveredUnitS(deal, fromS, scene.history.heardS(fromS, toS));
     }
 
@@ -148,7 +199,6 @@ record DeliveredHours(Scene scene) implements Check {
     private long forgottenLoansUnitS(Deal deal, long fromS, long toS) {
         return scene.history
                 .faults(fromS, toS)
-                .filter(fault -> History.isLoss(fault) || deal.noted("goes on with on-demand hours"))
                 .flatMapToLong(fault -> scene.clusters
                         .truths()
                         .mapToLong(truth -> truth.borrowedUnitS(
@@ -166,14 +216,13 @@ record DeliveredHours(Scene scene) implements Check {
                         cut.start().getEpochSecond(), cut.start().getEpochSecond()));
     }
 
+    /** What is missing of the time that was disputed or taken back. */
     private long concededUnitS(Deal deal) {
-        return scene.history
-                .callsOn(deal.id(), "dispute")
-                .filter(_ -> deal.noted("upheld") || deal.hasLostHistory)
-                .mapToLong(call -> deliveredUnitS(
-                        deal,
-                        call.params().get("from_s").asLong(),
-                        call.params().get("to_s").asLong()))
+        return deal.contested.stream()
+                .mapToLong(time -> Math.max(
+                        0,
+                        deliveredUnitS(deal, time.fromS(), time.toS())
+                                - Hours.usedUnitS(deal.stored(), time.fromS(), time.toS())))
                 .sum();
     }
 

@@ -17,7 +17,7 @@ final class Disputants {
     static List<Action> actions(Actions actions) {
         return List.of(actions.of(
                 "dispute",
-                0.2,
+                0.3,
                 Disputants::dispute,
                 "dispute",
                 "release",
@@ -29,7 +29,7 @@ final class Disputants {
 
     private static void dispute(Scene scene, Turn turn) {
         scene.withLease(turn, lease -> lease.usedS() > 0 && !lease.disputed(), (buyer, lease) -> {
-            if (lease.releaseFee().signum() > 0 && turn.chance(0.4)) {
+            if (lease.releaseFee().signum() > 0 && turn.chance(0.5)) {
                 scene.walkingAway.leave(
                         buyer, lease.leaseId(), () -> buyer.call(GRID + "release", "'lease_id': %s", lease.leaseId()));
                 buyer.call(GRID + "dispute_fee", CLAIM, lease.leaseId());
@@ -49,7 +49,7 @@ final class Disputants {
     }
 
     private static void answer(Scene scene, Turn provider, long leaseId) {
-        if (provider.chance(0.4)) {
+        if (provider.chance(0.5)) {
             scene.allow(provider, BigDecimal.ONE);
             provider.call(GRID + "concede", "'lease_id': %s", leaseId);
         } else {

@@ -113,7 +113,7 @@ final class FileWatch implements Check {
         Workload job = saved.job;
         List<String> log = lines(job.owner().api().read(GRID + "get_logs", "'job_id': %s", job.jobId()));
         requireOwn("the log of " + job, job.owner().name(), log);
-        boolean wasDiskFull = log.toString().contains("disk is full")
+        boolean wasDiskFull = !log.isEmpty()
                 && !scene.world
                         .incidents()
                         .since(Instant.ofEpochSecond(job.submittedS()), Incident.Kind.FULL_DISK)

@@ -27,6 +27,9 @@ record FolderWatch(Scene scene) implements Check {
                 .map(cluster -> cluster.engine.truth())
                 .filter(truth -> !truth.wasDown(nowS - UPLOAD_S, nowS))
                 .flatMap(truth -> truth.wipedFolders.stream())
+                .filter(wiped -> scene.history
+                        .faults(wiped.atS(), wiped.atS() + UPLOAD_S)
+                        .noneMatch(History::isLoss))
                 .filter(wiped -> wiped.atS() + UPLOAD_S < nowS && nowS < wiped.atS() + KEPT_S - Draws.HOUR_S)
                 .toList()
                 .forEach(wiped -> buyer(wiped.leaseId()).ifPresent(buyer -> verify(wiped, buyer)));
@@ -37,9 +40,7 @@ record FolderWatch(Scene scene) implements Check {
         return scene.history
                 .calls("rent")
                 .filter(call -> call.isOk() && call.result().path("lease_id").asLong(0) == leaseId)
-                .filter(call -> scene.history
-                        .faults(call.time().getEpochSecond(), scene.nowS())
-                        .noneMatch(History::isLoss))
+                .filter(call -> !scene.history.wasLost(call.time().getEpochSecond()))
                 .map(Call::customer)
                 .filter(buyer -> !buyer.hasLeft()
                         && leasesOf(leaseId).stream()

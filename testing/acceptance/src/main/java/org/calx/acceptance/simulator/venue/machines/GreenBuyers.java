@@ -35,7 +35,7 @@ final class GreenBuyers {
     static List<Action> actions(Actions actions) {
         return List.of(actions.of(
                 "green",
-                0.05,
+                0.15,
                 GreenBuyers::retire,
                 "import_certificates",
                 "offer_certificates",

@@ -2,14 +2,11 @@ package org.calx.acceptance.simulator.venue.machines;
 
 import static org.calx.acceptance.simulator.venue.machines.Scene.GRID;
 
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -38,7 +35,6 @@ final class History implements Check {
 
     private final World world;
     private final Map<String, List<Call>> calls = new TreeMap<>();
-    private final Set<Customer> titleOwners = new HashSet<>();
 
     History(World world) {
         this.world = world;
@@ -76,51 +72,17 @@ final class History implements Check {
         return calls(methods).filter(call -> call.params().path("lease_id").asLong(0) == leaseId);
     }
 
-    /** The face value of these providers' rent that each account has bought. */
-    Map<Integer, BigDecimal> boughtRent(Set<Customer> providers) {
-        Map<Integer, BigDecimal> faces = new TreeMap<>();
-        for (Call offer : calls.getOrDefault("private/finance.offer_lease_receivable", List.of())) {
-            if (offer.isOk() && providers.contains(offer.customer())) {
-                calls.getOrDefault("private/finance.buy_lease_receivable", List.of()).stream()
-                        .filter(buy -> buy.params().path("id").asLong(0)
-                                == offer.result().get("id").asLong())
-                        .map(buy -> buy.customer().accountId())
-                        .distinct()
-                        .forEach(
-                                id -> faces.merge(id, offer.result().get("face").decimalValue(), BigDecimal::add));
-            }
-        }
-        return faces;
-    }
-
-    /** Whether a provider has titles to its GPUs, whose next owner would get their rent. */
-    boolean hasTitles(Customer provider) {
-        return calls.getOrDefault("private/finance.register_titles", List.of()).stream()
-                .anyMatch(call -> call.customer() == provider);
-    }
-
-    /** Whether a customer has ever been seen with titles, and so may have rented its own GPUs. */
-    boolean ownsTitles(Customer customer) {
-        return titleOwners.contains(customer);
-    }
-
-    @Override
-    public void daily() {
-        if (world.allCustomers().stream().anyMatch(this::hasTitles)) {
-            world.customers().stream()
-                    .filter(each -> !ownsTitles(each)
-                            && !each.api()
-                                    .read("private/finance.get_titles", "")
-                                    .isEmpty())
-                    .forEach(titleOwners::add);
-        }
-    }
-
     /** The faults of the parts that the market needs which touch an interval, or have erased a part of it. */
     Stream<Incident> faults(long fromS, long toS) {
         return world.incidents().since(Instant.ofEpochSecond(fromS - RECOVERY_S)).stream()
                 .filter(each ->
                         each.target().matches(NEEDED_PARTS) && each.lostSince().getEpochSecond() <= toS + RECOVERY_S);
+    }
+
+    /** Whether the compute market has forgotten what happened at a time. */
+    boolean wasLost(long atS) {
+        return faults(atS, atS)
+                .anyMatch(fault -> isLoss(fault) && fault.lostSince().getEpochSecond() <= atS);
     }
 
     boolean wasCalm(long fromS, long toS) {

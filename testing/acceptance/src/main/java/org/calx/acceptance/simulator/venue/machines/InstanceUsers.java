@@ -103,7 +103,7 @@ final class InstanceUsers {
         }
         if (instance.hasNonNull("lease_id")) {
             Deal deal = scene.deals.of(instance.get("lease_id").asLong());
-            deal.prices.add(instance.get("price").decimalValue());
+
             deal.quoted(
                     quote.get("price")
                             .decimalValue()

@@ -7,49 +7,23 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import org.calx.acceptance.simulator.venue.rent.Hours;
+import org.calx.acceptance.simulator.venue.rent.ShownTerms;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.state.Lease;
+import org.calx.service.internal.journal.PostedEntry;
 import tools.jackson.databind.JsonNode;
 
 /** An instance runs until a limit that its quote has stated, and its disk stays for as long as it was promised. */
 final class InstanceWatch implements Check {
-    static final String STOPPED = "instance-stopped";
-
-    /** The circumstance of a node that was sold ahead. */
-    static final String SOLD_AHEAD = "sold-ahead";
-
-    /** The circumstance of a lease that ran out during a fault of the venue. */
-    static final String VENUE_AWAY = "venue-away";
-
-    /** The reasons for a stop that a quote states, or that its owner has set: money, the provider's offer, idleness. */
-    private static final List<String> STATED_LIMITS = List.of(
-            "budget",
-            "allowance",
-            "has not allowed",
-            "funds",
-            "cash",
-            "cannot be held",
-            "restricted",
-            "frozen",
-            "default",
-            "debt",
-            "kill switch",
-            "unlisted",
-            "cannot sell",
-            "countr",
-            "fixed for 30 days",
-            "idle",
-            "without a connection",
-            "preempted");
 
     /** An instance with the state that its owner wants. */
     private static final class Box {
@@ -57,8 +31,14 @@ final class InstanceWatch implements Check {
         private Program program;
         private JsonNode view;
         private long startedS;
+        private long promisedS;
         private boolean shouldRun;
         private boolean endsWithOwnHours;
+
+        private void see(JsonNode latest) {
+            view = latest;
+            promisedS = latest.get("kept_until_s").asLong();
+        }
 
         @Override
         public String toString() {
@@ -87,7 +67,7 @@ final class InstanceWatch implements Check {
             Box box = boxes.computeIfAbsent(name, _ -> new Box());
             box.owner = call.customer();
             box.program = Program.parse(call.params().get("command").asString());
-            box.view = call.result();
+            box.see(call.result());
             box.endsWithOwnHours = quotes.containsKey(name)
                     && !quotes.get(name).at("/own_hours/falls_back").asBoolean(true);
             box.startedS = call.time().getEpochSecond();
@@ -95,17 +75,27 @@ final class InstanceWatch implements Check {
         } else if (History.mayHaveWorked(call) && boxes.containsKey(name)) {
             if (call.did(GRID + "stop_instance")) {
                 boxes.get(name).shouldRun = false;
-                boxes.get(name).view = call.result();
+                boxes.get(name).see(call.result());
             } else if (call.method().matches(".*(start|stop|delete)_instance")) {
                 boxes.remove(name);
             }
         }
     }
 
+    /** Goes on with the instances that the store still has, without the starts and promises that it has lost. */
     @Override
-    public void onIncident(Incident incident) {
-        if (History.isLoss(incident)) {
-            boxes.clear();
+    public void onStoreBack(String service, List<PostedEntry> lost) {
+        if (JournalFeed.GRID.equals(service)) {
+            boxes.keySet()
+                    .retainAll(scene.store
+                            .instances
+                            .all()
+                            .map(instance -> instance.name)
+                            .toList());
+            for (Box box : boxes.values()) {
+                box.shouldRun &= !scene.history.wasLost(box.startedS);
+                box.promisedS = 0;
+            }
         }
     }
 
@@ -115,8 +105,9 @@ final class InstanceWatch implements Check {
     }
 
     private boolean isGone(Box box) {
-        long promisedS = box.view.get("kept_until_s").asLong();
-        box.view = box.owner.api().read(GRID + "get_instance", "'name': '%s'", box.program.name());
+        long promisedS = box.promisedS;
+        box.see(box.owner.api().read(GRID + "get_instance", "'name': '%s'", box.program.name()));
+        scene.world.tally().judged("instances");
         String state = box.view.get("state").asString();
         List<Execution> runs = scene.runsOf(box.program);
         if (runs.stream().skip(1).anyMatch(run -> !run.foundInFolder.contains(box.program.mark()))) {
@@ -127,6 +118,9 @@ final class InstanceWatch implements Check {
                 .flatMap(truth -> truth.disks.values().stream())
                 .filter(disk -> disk.files.contains(box.program.mark()))
                 .max(Comparator.comparingLong(disk -> disk.createdS))
+                // A disk that has come or gone in a lost time is an open item.
+                .filter(disk -> !scene.history.wasLost(disk.createdS)
+                        && (disk.exists() || !scene.history.wasLost(disk.deletedS)))
                 .ifPresent(disk -> checkDisk(
                         box,
                         disk,
@@ -196,16 +190,14 @@ final class InstanceWatch implements Check {
             return;
         }
         box.shouldRun = false;
-        Deal deal = scene.deals.of(last.key.leaseId());
-        // A later failure of the node takes the place of the instance's own message.
-        String message = box.view.path("message").asString("")
-                + deal.view.notes().stream()
-                        .filter(note -> note.timeS() >= deal.view.endS() - Draws.HOUR_S / 2
-                                && !note.text().startsWith("it renews"))
-                        .map(note -> "; " + note.text())
-                        .collect(Collectors.joining());
+        Lease lease = scene.store.leases.get(last.key.leaseId());
+        if (lease == null) {
+            scene.world.tally().skipped("instances");
+            return;
+        }
+        String message = box.view.path("message").asString("");
         boolean isOwnWish = scene.history
-                        .callsOn(deal.id(), "release", "set_renewal", "set_autostop", "transfer_lease")
+                        .callsOn(lease.id, "release", "set_renewal", "set_autostop", "transfer_lease")
                         .findAny()
                         .isPresent()
                 || scene.history
@@ -214,63 +206,52 @@ final class InstanceWatch implements Check {
         if (isOwnWish) {
             return;
         }
-        if (!hasHeardOfDisk(box, box.view.get("disk_lease_id").asLong())) {
+        if (!hasHeardOfDisk(box, lease)) {
             scene.violate(
                     Promise.WORK_KEEPS_RUNNING,
                     "owner-not-notified",
                     box,
                     "stopped without a notification: " + message);
         }
-        boolean canPayAnHour = !Money.exceeds(
-                Money.value(deal.view.price(), deal.view.usedS() + deal.view.gpus() * Draws.HOUR_S),
-                box.view.get("budget").decimalValue());
-        boolean isAsQuoted = box.endsWithOwnHours && message.contains("only on your own hours");
-        if (canPayAnHour
-                && !isAsQuoted
-                && deal.view.tier() != Tier.SPOT
-                && STATED_LIMITS.stream().noneMatch(message::contains)) {
-            cause(deal.view, message)
-                    .ifPresent(cause -> scene.violate(
-                            Promise.WORK_KEEPS_RUNNING,
-                            STOPPED,
-                            box,
-                            "stopped within its budget, and stays stopped: " + message,
-                            cause));
+        long hourMicros = lease.units * (lease.renewal == null ? lease.priceMicros() : lease.renewal.priceMicros);
+        long spentMicros = scene.store
+                .leases
+                .all()
+                .filter(each -> each.instanceId == lease.instanceId
+                        && each.origin == Lease.Origin.JOB
+                        && each.endS > box.startedS)
+                .mapToLong(each -> Hours.rentMicros(each, each.startS, each.endS))
+                .sum();
+        boolean isAsQuoted = lease.tier == Tier.SPOT
+                || spentMicros + hourMicros
+                        > ShownTerms.micros(box.view.get("budget").decimalValue())
+                || box.endsWithOwnHours && lease.use.isOwnHoursOnly
+                || scene.limits.wereMet(lease);
+        if (!isAsQuoted && !hasMissedRenewal(provider, lease.endS)) {
+            scene.violate(
+                    Promise.WORK_KEEPS_RUNNING,
+                    "instance-stopped",
+                    box,
+                    "stopped within its limits, and stays stopped: " + message);
         }
     }
 
-    /** Empty after a short fault at the one moment at which skipped time lets a lease renew. */
-    private Optional<String> cause(LeaseView lease, String message) {
-        long endS = lease.endS();
-        LongStream startsS = LongStream.concat(
-                scene.deals
-                        .all()
-                        .map(other -> other.view)
-                        .filter(other ->
-                                other.provider().equals(lease.provider()) && other.leaseId() != lease.leaseId())
-                        .mapToLong(LeaseView::startS),
-                scene.history
-                        .calls("sell", "create_auction")
-                        .mapToLong(call -> call.params().get("start_s").asLong()));
-        if ((message.contains("not free") || message.contains("is sold"))
-                && startsS.anyMatch(startS -> endS <= startS && startS <= endS + Draws.HOUR_S)) {
-            return Optional.of(SOLD_AHEAD);
-        }
+    /** Whether a short fault has hit the one moment at which skipped time lets a lease renew. */
+    private boolean hasMissedRenewal(String provider, long endS) {
         List<Incident> faults = scene.history.faults(endS - Draws.HOUR_S, endS).toList();
-        if (!faults.isEmpty() || scene.wasDown(lease.provider(), endS - Draws.HOUR_S, endS)) {
-            return Optional.of(VENUE_AWAY)
-                    .filter(_ -> faults.stream().anyMatch(fault -> scene.history.lasted(fault, Duration.ofHours(1))));
-        }
-        return Optional.of("no-cause");
+        return (!faults.isEmpty() || scene.wasDown(provider, endS - Draws.HOUR_S, endS))
+                && faults.stream().noneMatch(fault -> scene.history.lasted(fault, Duration.ofHours(1)));
     }
 
     /** A notice names the lease that the disk had then, and it may have grown since. */
-    private boolean hasHeardOfDisk(Box box, long leaseId) {
-        return scene.history.hasHeard(box.owner, "rental_ending", leaseId, box.startedS)
-                || scene.deals
-                        .all()
-                        .filter(deal -> deal.view.notes().stream()
-                                .anyMatch(note -> note.text().endsWith("has grown, as lease " + leaseId)))
-                        .anyMatch(deal -> hasHeardOfDisk(box, deal.id()));
+    private boolean hasHeardOfDisk(Box box, Lease machines) {
+        return scene
+                .store
+                .leases
+                .all()
+                .filter(disk -> disk.instanceId == machines.instanceId && disk.origin == Lease.Origin.DISK)
+                .toList()
+                .stream()
+                .anyMatch(disk -> scene.history.hasHeard(box.owner, "rental_ending", disk.id, box.startedS));
     }
 }

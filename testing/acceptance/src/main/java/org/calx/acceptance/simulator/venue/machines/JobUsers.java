@@ -143,7 +143,7 @@ final class JobUsers {
     }
 
     static void runOn(Scene scene, Turn turn, LeaseView lease) {
-        boolean isEndless = turn.chance(scene.deals.of(lease.leaseId()).isOfContract ? 0.8 : 0.4);
+        boolean isEndless = turn.chance(scene.deals.of(lease.leaseId()).isOfContract() ? 0.8 : 0.4);
         Program program =
                 isEndless ? Program.of(turn, "job", Program.ENDLESS_S, 0) : program(turn, Draws.hours(turn, 100));
         boolean hasFile = turn.chance(0.8);
@@ -192,7 +192,7 @@ final class JobUsers {
                 GRID + "run_batch", batch + ", 'request_id': '%s', 'max_total': %s", Draws.id(turn), maxTotal);
         long startS = scene.nowS();
         scene.world.later(Duration.ofHours(turn.pick(List.of(5, 24))), "ending an array", () -> {
-            if (scene.history.faults(startS, scene.nowS()).noneMatch(History::isLoss)) {
+            if (!scene.history.wasLost(startS)) {
                 turn.call(GRID + "cancel_array", "'array_id': %s", first.get("job_id"))
                         .get("jobs")
                         .valueStream()

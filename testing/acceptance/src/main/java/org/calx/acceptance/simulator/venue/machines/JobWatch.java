@@ -4,14 +4,16 @@ import java.util.ArrayList;
 import java.util.List;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
-import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
 import org.calx.provider.engine.Run;
+import org.calx.service.internal.journal.PostedEntry;
 import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
 
@@ -88,11 +90,13 @@ final class JobWatch implements Check {
                 == lease.gpus();
     }
 
+    /** Goes on with the jobs whose runs the store still knows. Lost ones are open items. */
     @Override
-    public void onIncident(Incident incident) {
-        if (History.isLoss(incident)) {
-            open.clear();
-        }
+    public void onStoreBack(String service, List<PostedEntry> lost) {
+        open.removeIf(job -> scene.store.jobs.get(job.jobId()) == null
+                || scene.runsOf(job.program()).stream()
+                        .anyMatch(run -> scene.history.wasLost(run.startS)
+                                || !run.isRunning() && scene.history.wasLost(run.endS())));
     }
 
     @Override
@@ -104,6 +108,7 @@ final class JobWatch implements Check {
 
     private boolean isOver(Workload job) {
         JsonNode status = job.status();
+        scene.world.tally().judged("jobs");
         JsonNode view = status.get("job");
         JobState state = ApiJson.MAPPER.treeToValue(view.get("state"), JobState.class);
         List<Execution> runs = scene.runsOf(job.program());
@@ -133,7 +138,7 @@ final class JobWatch implements Check {
             scene.files.onDone(job, status, last, state == JobState.SUCCEEDED);
         } else if (last != null && deal.view != null) {
             checkCutShort(job, state, view, last, deal);
-        } else if (state == JobState.FAILED && deal.view != null && !hasWaitedInVain(view)) {
+        } else if (state == JobState.FAILED && deal.view != null && !hasWaitedInVain(job, deal.stored())) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "job-cannot-start",
@@ -148,9 +153,16 @@ final class JobWatch implements Check {
         return true;
     }
 
-    /** A job can wait for its volume until its lease is gone, or for longer than any job may. */
-    private static boolean hasWaitedInVain(JsonNode view) {
-        return view.path("message").asString("").matches(".*(is over|transferred|wait).*");
+    /** A job can wait for its volume, for a deadline's machines, or until its lease is over or given away. */
+    private boolean hasWaitedInVain(Workload job, Lease lease) {
+        Job stored = scene.store.jobs.get(job.jobId());
+        boolean hasWaited = stored.endedS > Math.max(job.submittedS(), lease.startS) + LAG_S;
+        return lease.transfer != null
+                || lease.origin != Lease.Origin.JOB && lease.endS <= stored.endedS
+                || hasWaited
+                        && (job.volume() != null
+                                || stored.deadline != null
+                                || lease.endS >= lease.startS + job.limitS());
     }
 
     private void checkOpen(Workload job, JobState state, JsonNode view, List<Execution> runs, Deal deal) {
@@ -186,13 +198,13 @@ final class JobWatch implements Check {
                 && !scene.history.wasCalm(atS, atS);
     }
 
-    /** Whether its owner has parted with hours that it used, on a node that had no others for sale. */
-    private boolean hasGivenHoursAway(Workload job, Deal deal) {
-        return deal.usesOwnHours()
-                && deal.noted("its nodes are not free")
+    /** Whether its owner has parted with hours that it used, so that its lease has ended early. */
+    private boolean hasGivenHoursAway(Workload job, Deal deal, long endS) {
+        return deal.view.endS() <= endS + LAG_S
                 && scene.history
-                        .callsOf(job.owner(), "sell", "resell", "set_idle_floor", "transfer_lease")
-                        .anyMatch(call -> deal.noted("of lease " + call.params().path("lease_id") + " "));
+                        .callsOf(job.owner(), "sell", "resell", "set_idle_floor", "transfer_lease", "release")
+                        .anyMatch(call -> deal.lenderIds.contains(
+                                call.params().path("lease_id").asLong(0)));
     }
 
     private boolean wasRentedSince(Deal deal, long timeS) {
@@ -226,7 +238,7 @@ final class JobWatch implements Check {
                 .anyMatch(call ->
                         Math.abs(call.time().getEpochSecond() - endS) < LAG_S || isDelayedWish(call, job, deal));
         if (isOwnWish
-                || hasGivenHoursAway(job, deal)
+                || hasGivenHoursAway(job, deal, endS)
                 || lease.tier() == Tier.SPOT
                 || !scene.history.wasCalm(Math.min(endS, lease.endS()), endS)
                 || view.get("attempt").asInt() > last.key.attempt()) {
@@ -259,7 +271,7 @@ final class JobWatch implements Check {
                             job,
                             "was ended, and its folder deleted, although lease %s continues lease %s on its node"
                                     .formatted(next.id(), deal.id()),
-                            deal.isOfContract && next.isOfContract ? "contract" : "rentals"));
+                            deal.isOfContract() && next.isOfContract() ? "contract" : "rentals"));
         }
     }
 

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Caller;
@@ -17,7 +16,6 @@ import tools.jackson.databind.JsonNode;
 
 /** Work that has lost its maker by an ended key, or its owner by the venue's loss of data. */
 final class Leftovers {
-    private static final Pattern LOST_JOB = Pattern.compile("lost job (\\d+)");
 
     private Leftovers() {}
 
@@ -62,7 +60,7 @@ final class Leftovers {
             staff.read(GRID + "get_open_items", "")
                     .valueStream()
                     .filter(Rows.where("kind", "job", "files", "disk"))
-                    .forEach(item -> owner(scene, item.get("description").asString())
+                    .forEach(item -> owner(scene, item.get("deal").asString())
                             .ifPresentOrElse(
                                     owner -> staff.attempt(
                                             GRID + "decide_open_item",
@@ -76,10 +74,9 @@ final class Leftovers {
         }
     }
 
-    private static Optional<Customer> owner(Scene scene, String description) {
-        Set<String> names = LOST_JOB.matcher(description)
-                .results()
-                .flatMap(found -> scene.executions().filter(run -> run.key.jobId() == Long.parseLong(found.group(1))))
+    private static Optional<Customer> owner(Scene scene, String deal) {
+        Set<String> names = scene.executions()
+                .filter(run -> ("job " + run.key.jobId()).equals(deal))
                 .map(run -> run.program.owner())
                 .collect(Collectors.toSet());
         return scene.world.customers().stream()

@@ -33,6 +33,7 @@ public final class MachinesArea implements Area {
                         Renters.actions(actions),
                         BookTraders.actions(actions),
                         Contractors.actions(actions),
+                        FailingProvider.actions(actions),
                         Converters.actions(actions),
                         JobUsers.actions(actions),
                         InstanceUsers.actions(actions),
@@ -65,7 +66,7 @@ public final class MachinesArea implements Area {
         scene.defaulters.clear();
         scene.deals
                 .all()
-                .filter(deal -> deal.view.disputed())
+                .filter(deal -> deal.stored().dispute != null)
                 .forEach(deal -> Disputants.decide(scene, deal.id(), false));
         world.customers()
                 .forEach(

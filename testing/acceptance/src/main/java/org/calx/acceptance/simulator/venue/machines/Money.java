@@ -2,7 +2,6 @@ package org.calx.acceptance.simulator.venue.machines;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.stream.Stream;
 
 /** Sums and comparisons of amounts. */
 final class Money {
@@ -21,14 +20,6 @@ final class Money {
 
     static BigDecimal ofMicros(long micros) {
         return BigDecimal.valueOf(micros, SCALE);
-    }
-
-    static BigDecimal percent(BigDecimal amount, BigDecimal percent) {
-        return amount.multiply(percent).movePointLeft(2);
-    }
-
-    static BigDecimal sum(Stream<BigDecimal> amounts) {
-        return amounts.reduce(BigDecimal.ZERO, BigDecimal::add);
     }
 
     /** By more than rounding. */

@@ -6,11 +6,18 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Usage;
+import org.calx.grid.state.Lease;
+import org.calx.service.internal.journal.Period;
 import tools.jackson.databind.JsonNode;
 
 /** Customers who rent out machines: they join, change their terms, and leave. */
@@ -41,9 +48,10 @@ final class Providers {
                         "agent_set_offer",
                         "set_barred_countries",
                         "admit_provider"),
+                actions.of("lower-usage", 0.25, Providers::lowerUsage, "agent_report_usage"),
                 actions.of(
                         "maintenance",
-                        0.08,
+                        0.15,
                         ofCluster(Providers::announceMaintenance),
                         "announce_maintenance",
                         "cancel_maintenance",
@@ -135,7 +143,14 @@ final class Providers {
     }
 
     private static void announceMaintenance(Scene scene, Turn owner, Cluster cluster) {
-        long startS = Draws.laterS(owner, 200) + Draws.DAY_S;
+        long startS = Draws.laterS(owner, 100) + Draws.DAY_S;
+        List<String> soldNodes = scene.store
+                .leases
+                .all()
+                .flatMap(lease -> lease.during(startS, startS + 1).stream())
+                .filter(node -> node.clusterId == cluster.id())
+                .map(node -> node.nodeName)
+                .toList();
         long endS = startS + Draws.HOUR_S * Draws.hours(owner, 12);
         boolean isByAgent = owner.chance(0.4);
         String prefix = isByAgent ? "public/grid.agent_" : GRID;
@@ -146,7 +161,7 @@ final class Providers {
                 prefix + "announce_maintenance",
                 caller + ", 'downtime': {'node': '%s', 'start_s': %s, 'end_s': %s}"
                         + (isByAgent ? "" : ", 'max_credit': 1000"),
-                owner.pick(cluster.nodes),
+                owner.pick(isByAgent || soldNodes.isEmpty() ? cluster.nodes : soldNodes),
                 startS,
                 endS);
         if (owner.chance(0.5)) {
@@ -155,6 +170,42 @@ final class Providers {
                     caller + ", 'maintenance_id': %s",
                     offer.at("/maintenance/0/maintenance_id"));
         }
+    }
+
+    /** Admits that a node did not work for some paid time, of a guaranteed lease if there is one. */
+    private static void lowerUsage(Scene scene, Turn turn) {
+        Map<Long, Cluster> working = scene.clusters.listed().stream()
+                .filter(cluster -> cluster.owner.isPresent())
+                .collect(Collectors.toMap(Cluster::id, cluster -> cluster, (_, newer) -> newer));
+        List<Lease> paid = scene.store
+                .leases
+                .all()
+                .filter(lease -> lease.billedUnitS > 0
+                        && lease.isOpen()
+                        && lease.origin != Lease.Origin.DISK
+                        && working.containsKey(lease.placements.getFirst().clusterId))
+                .toList();
+        turn.any(paid.stream()
+                        .filter(lease -> lease.tier == Tier.GUARANTEED && turn.chance(0.7))
+                        .toList())
+                .or(() -> turn.any(paid))
+                .ifPresent(lease -> {
+                    Cluster cluster = working.get(lease.placements.getFirst().clusterId);
+                    Turn owner = turn.as(cluster.owner);
+                    long fromS = owner.random().nextLong(lease.startS, lease.settledS);
+                    long toS = Math.min(lease.settledS, fromS + Draws.HOUR_S * Draws.hours(owner, 6));
+                    scene.allow(owner, BigDecimal.ONE);
+                    scene.deals.of(lease.id).contested.add(new Period(fromS, toS, 0));
+                    cluster.report(
+                            scene.store.clusters.get(cluster.id()).reportSequence + 1,
+                            new Usage.Interval(
+                                    lease.place(),
+                                    lease.placements.getFirst().nodeName,
+                                    fromS,
+                                    toS,
+                                    0,
+                                    Optional.empty()));
+                });
     }
 
     private static void join(Scene scene, Turn turn) {

@@ -21,6 +21,11 @@ final class Renters {
     static List<Action> actions(Actions actions) {
         return List.of(
                 actions.of("rent", 0.5, Renters::rentNow, "rent").basic(),
+                actions.of(
+                        "rent-guaranteed",
+                        0.15,
+                        (scene, turn) -> rent(scene, turn, turn.random().nextInt(1, 3), "'tier': 'guaranteed'"),
+                        "rent"),
                 actions.of("reserve", 0.4, Renters::reserve, "rent"),
                 actions.of("rent-on", 0.15, Renters::rentOn, "rent"),
                 actions.of("extend", 0.35, Renters::extend, "extend"),
@@ -33,7 +38,7 @@ final class Renters {
                         "accept_usage"),
                 actions.of(
                         "adjust-lease",
-                        0.3,
+                        0.5,
                         Renters::adjust,
                         "replace",
                         "set_autostop",
@@ -84,7 +89,7 @@ final class Renters {
     private static void extend(Scene scene, Turn turn) {
         scene.withLease(
                 turn,
-                lease -> !scene.deals.of(lease.leaseId()).isOfContract,
+                lease -> !scene.deals.of(lease.leaseId()).isOfContract(),
                 (buyer, lease) -> extend(scene, buyer, lease));
     }
 
@@ -138,13 +143,8 @@ final class Renters {
         scene.allow(turn, budget);
         // Only the answer states the price, and a fault may lose it.
         deal.quoted(null, deal.maxTotal == null ? null : deal.maxTotal.max(budget));
-        deal.prices.add(turn.call(GRID + "set_renewal", LEASE + ", 'budget': %s", lease.leaseId(), budget)
-                .at("/renewal/price")
-                .decimalValue());
-        deal.prices.add(
-                turn.call(GRID + "accept_price", LEASE + ", 'max_price': %s", lease.leaseId(), Draws.price(turn, 1, 2))
-                        .at("/renewal/price")
-                        .decimalValue());
+        turn.call(GRID + "set_renewal", LEASE + ", 'budget': %s", lease.leaseId(), budget);
+        turn.call(GRID + "accept_price", LEASE + ", 'max_price': %s", lease.leaseId(), Draws.price(turn, 1, 2));
     }
 
     /** Limits the account's spending or its providers for two days. */

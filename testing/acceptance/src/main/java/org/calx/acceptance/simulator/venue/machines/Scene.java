@@ -14,6 +14,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.rent.GridAmounts;
+import org.calx.acceptance.simulator.venue.rent.GridStore;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Promise;
@@ -23,6 +25,8 @@ import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.state.Lease;
+import org.calx.service.method.ApiJson;
 
 /** What this area's actions and checks share in one story. */
 final class Scene {
@@ -36,6 +40,7 @@ final class Scene {
     private static final Duration DEFAULT_TIME = Duration.ofDays(12);
 
     final World world;
+    final GridStore store;
     final Clusters clusters;
     final Deals deals;
     final History history;
@@ -43,7 +48,7 @@ final class Scene {
     final JobWatch jobs;
     final DeadlineWatch deadlines;
     final FileWatch files;
-    final InstanceWatch instances;
+    final InstanceLimits limits;
 
     /** Providers who may be turning buyers away, once for each pause. */
     final List<Customer> pausedProviders = new ArrayList<>();
@@ -57,30 +62,32 @@ final class Scene {
         this.world = world;
         clusters = new Clusters(world);
         history = new History(world);
-        deals = new Deals(world);
+        store = new GridStore(world);
+        deals = new Deals(world, store);
         walkingAway = new WalkingAway(this);
         jobs = new JobWatch(this);
         deadlines = new DeadlineWatch(this);
         files = new FileWatch(this);
-        instances = new InstanceWatch(this);
+        limits = new InstanceLimits(this);
     }
 
     /** Those that others read come first. */
     List<Check> checks() {
         return List.of(
+                store,
+                new GridAmounts(world, store),
                 clusters,
                 history,
                 deals,
                 new DeliveredHours(this),
                 new IdleHours(this),
                 new Bills(this),
-                new HeldCash(this),
                 new ContractWatch(this),
-                walkingAway,
                 jobs,
                 deadlines,
                 files,
-                instances,
+                limits,
+                new InstanceWatch(this),
                 new LostDiskWatch(this),
                 new FolderWatch(this),
                 new ServiceWatch(this));
@@ -101,7 +108,7 @@ final class Scene {
         if (reported.add(check + " " + subject + List.of(circumstances))) {
             world.violate(promise, check, subject + " " + text, circumstances);
             if (subject instanceof Deal deal) {
-                world.note(deal + " has the notes " + deal.notes);
+                world.note(deal + " is stored as " + ApiJson.MAPPER.writeValueAsString(deal.stored()));
             }
         }
     }
@@ -139,8 +146,7 @@ final class Scene {
 
     /** Whether a lease is paid only while its job or instance runs. */
     boolean isOfJob(LeaseView lease) {
-        return deals.of(lease.leaseId()).usesOwnHours()
-                || clusters.truths().anyMatch(truth -> truth.jobLeases.contains(lease.leaseId()));
+        return store.leases.get(lease.leaseId()).origin == Lease.Origin.JOB;
     }
 
     /** The same step for each present customer, from its own on, for actions that few customers can take. */

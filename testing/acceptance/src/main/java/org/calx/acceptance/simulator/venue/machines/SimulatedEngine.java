@@ -234,9 +234,6 @@ final class SimulatedEngine implements MovingTags {
             world.note(name + " holds " + slots + " for lease " + lease.leaseId());
         }
         workingFolders.putIfAbsent(lease.leaseId(), new LinkedHashSet<>());
-        if (lease.metering() == Metering.JOB) {
-            truth.jobLeases.add(lease.leaseId());
-        }
     }
 
     @Override

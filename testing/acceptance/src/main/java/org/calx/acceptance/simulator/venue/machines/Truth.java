@@ -2,7 +2,6 @@ package org.calx.acceptance.simulator.venue.machines;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,9 +46,6 @@ final class Truth {
     final List<Execution> executions = new ArrayList<>();
     final List<Downtime> downtimes = new ArrayList<>();
     final Map<Long, KeptDisk> disks = new TreeMap<>();
-
-    /** The leases that were paid only while their job ran. */
-    final Set<Long> jobLeases = new HashSet<>();
 
     private final Map<Long, List<Delivery>> deliveries = new TreeMap<>();
 

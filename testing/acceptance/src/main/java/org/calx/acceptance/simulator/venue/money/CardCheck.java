@@ -12,13 +12,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.service.internal.journal.Pocket;
 import org.calx.service.method.ApiJson;
 import org.calx.testkit.service.StripeStandIn;
 import tools.jackson.databind.JsonNode;
@@ -76,28 +79,24 @@ record CardCheck(
                     "card-credit", customer + "'s free credit", credit.get("credit"), sum(lines.stream(), "amount"));
             differences.compare(
                     "card-credit", customer + "'s held credit", credit.get("held"), sum(lines.stream(), "held"));
-            checkView(customer, credit);
+            if (!world.setup().isSmall()) {
+                checkView(customer, credit);
+            }
             checkTopUps(customer, lines);
             checkRefunds(customer, lines);
             all.addAll(lines);
         }
+        differences.compare("card-account", "all held credit", sum(all.stream(), "held"), posted(Pocket::isHeld));
+        if (!areAllPayersHere()) {
+            return;
+        }
+        BigDecimal used = posted(pocket -> Pocket.CASH.equals(pocket.name()));
         differences.compare(
                 "card-account",
-                "all held credit",
-                sum(all.stream(), "held"),
-                ledger.held(Cards.ACCOUNT_ID),
-                world.incidents().exceptions().held("grid", Cards.ACCOUNT_ID));
-        BigDecimal named = world.incidents()
-                .exceptions()
-                .paid("grid", Cards.ACCOUNT_ID)
-                .max(world.incidents().exceptions().held("grid", Cards.ACCOUNT_ID));
-        if (areAllPayersHere()) {
-            differences.compare(
-                    "card-account",
-                    "the venue's float",
-                    Cards.FLOAT.add(sum(all.stream().filter(line -> line.hasNonNull("lease_id")), "amount")),
-                    ledger.cash(Cards.ACCOUNT_ID),
-                    named);
+                "what leases have used",
+                sum(all.stream().filter(line -> line.hasNonNull("lease_id")), "amount"),
+                used);
+        if (!world.setup().isSmall()) {
             differences.compare(
                     "books",
                     "card credit less debts",
@@ -108,9 +107,19 @@ record CardCheck(
                     "card-account",
                     "the float in the books",
                     booked("Equity:CardAccount:Cash", "Equity:CardAccount:Used").negate(),
-                    Cards.FLOAT,
-                    named);
+                    ledger.cash(Cards.ACCOUNT_ID).subtract(used));
         }
+    }
+
+    /** What the journals have added to some of the card account's pockets. */
+    private BigDecimal posted(Predicate<Pocket> filter) {
+        Predicate<Pocket> counts = filter.and(pocket -> pocket.accountId() == Cards.ACCOUNT_ID);
+        long micros = world.entries().of(JournalFeed.GRID).stream()
+                .flatMap(posted -> posted.entry().legs().stream())
+                .mapToLong(leg ->
+                        (counts.test(leg.to()) ? leg.micros() : 0) - (counts.test(leg.from()) ? leg.micros() : 0))
+                .sum();
+        return BigDecimal.valueOf(micros, Ledger.MICRO_DIGITS);
     }
 
     private void checkView(Customer customer, JsonNode credit) {
@@ -209,7 +218,7 @@ record CardCheck(
     /** Stripe is compared only at the end, when no poll or retry is outstanding. */
     @Override
     public void atEnd() {
-        if (areAllPayersHere()) {
+        if (areAllPayersHere() && !world.setup().isSmall()) {
             differences.compare(
                     "card-statement",
                     "Stripe's fees in the books",

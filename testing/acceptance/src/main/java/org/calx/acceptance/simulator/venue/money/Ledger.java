@@ -32,6 +32,8 @@ final class Ledger implements Check {
     private final Map<Key, Long> micros = new HashMap<>();
     private final Map<List<Integer>, Long> holds = new HashMap<>();
     private final Map<Integer, TreeMap<Long, Long>> balances = new HashMap<>();
+    private final Map<List<Integer>, Long> gainsMicros = new HashMap<>();
+    private ExchangeEvent.HoldChanged lastHold;
     private int read;
 
     Ledger(World world) {
@@ -68,9 +70,22 @@ final class Ledger implements Check {
         return get(Sum.FROM_SERVICES, HouseAccount.FEES);
     }
 
+    /** What one service holds of an account. */
+    long heldMicros(int accountId, int agentId) {
+        readEvents();
+        return holds.getOrDefault(List.of(accountId, agentId), 0L);
+    }
+
+    /** What an account has received through one service, less what it has paid. */
+    long gainedMicros(int accountId, int agentId) {
+        readEvents();
+        return gainsMicros.getOrDefault(List.of(accountId, agentId), 0L);
+    }
+
     @Override
     public void afterRepair(Incident incident) {
         if (incident.kind() == Incident.Kind.RESTORE) {
+            gainsMicros.clear();
             micros.clear();
             holds.clear();
             balances.clear();
@@ -79,6 +94,11 @@ final class Ledger implements Check {
     }
 
     private BigDecimal get(Sum sum, int accountId) {
+        readEvents();
+        return BigDecimal.valueOf(micros.getOrDefault(new Key(sum, accountId), 0L), MICRO_DIGITS);
+    }
+
+    private void readEvents() {
         List<LoggedEvent> events = world.venue().events();
         String currency = world.setup().currency();
         while (read < events.size()) {
@@ -90,6 +110,7 @@ final class Ledger implements Check {
                 }
                 case ExchangeEvent.HoldChanged hold
                 when currency.equals(hold.currency().name()) -> {
+                    lastHold = hold;
                     Long before = holds.put(List.of(hold.accountId(), hold.agentSenderId()), hold.heldMicros());
                     long changeMicros = hold.heldMicros() - (before == null ? 0 : before);
                     add(Sum.HELD, hold.accountId(), changeMicros);
@@ -101,7 +122,6 @@ final class Ledger implements Check {
                 default -> {}
             }
         }
-        return BigDecimal.valueOf(micros.getOrDefault(new Key(sum, accountId), 0L), MICRO_DIGITS);
     }
 
     private void post(ExchangeEvent.Posted entry, int accountId, int otherId, long changeMicros) {
@@ -112,6 +132,8 @@ final class Ledger implements Check {
             add(Sum.PAID_IN, accountId, changeMicros);
         } else if (entry.kind() == JournalKind.HOLD_PAYMENT) {
             add(Sum.FROM_SERVICES, accountId, changeMicros);
+            int ownerId = changeMicros < 0 ? lastHold.accountId() : accountId;
+            gainsMicros.merge(List.of(ownerId, lastHold.agentSenderId()), changeMicros, Long::sum);
         } else if (otherId == HouseAccount.FEES) {
             add(Sum.FEES, accountId, -changeMicros);
         }

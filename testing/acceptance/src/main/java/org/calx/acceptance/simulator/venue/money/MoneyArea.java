@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
@@ -68,14 +69,17 @@ public final class MoneyArea implements Area {
         Ledger ledger = new Ledger(world);
         Differences differences = new Differences(world);
         Activity activity = new Activity(world);
-        List<Check> checks = new ArrayList<>(List.of(
-                ledger,
-                activity,
-                new BalanceCheck(world, ledger, activity, differences),
-                new DealCheck(world, activity, differences),
-                new StatementCheck(world, ledger, differences)));
+        List<Check> checks = new ArrayList<>(List.of(ledger));
+        JournalFeed.SERVICES.forEach(service -> checks.add(new CashCheck(world, ledger, service)));
+        if (!world.setup().isSmall()) {
+            checks.addAll(List.of(
+                    activity,
+                    new BalanceCheck(world, ledger, activity, differences),
+                    new DealCheck(world, activity),
+                    new StatementCheck(world, ledger, differences)));
+        }
         cards.open(world, ledger, differences).ifPresent(checks::add);
-        return world.setup().isSmall() ? List.of(ledger) : checks;
+        return checks;
     }
 
     /** Keeps all but a little of the free cash, so that the customer's other plans go on, and ends the schedule after one payout. */

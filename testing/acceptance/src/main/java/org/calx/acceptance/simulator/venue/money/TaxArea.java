@@ -1,8 +1,10 @@
 package org.calx.acceptance.simulator.venue.money;
 
-import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
 import org.calx.acceptance.simulator.venue.story.Check;
@@ -12,8 +14,10 @@ import org.calx.acceptance.simulator.venue.story.World;
 
 /** Venues with VAT whose rate changes in mid-story, and customers in several countries. */
 public final class TaxArea implements Area {
-    /** The highest rate of any story. */
-    public static final BigDecimal MAX_RATE = new BigDecimal("0.25");
+    private static final long FIRST_BPS = 1_900;
+    private static final long RAISED_BPS = 2_500;
+    private static final long FRANCE_BPS = 2_000;
+    private static final long CHINA_BPS = 600;
 
     private static final List<String> STATUSES = List.of(
             "'country': 'DE', 'tax_id': 'DE111111111'",
@@ -29,12 +33,40 @@ public final class TaxArea implements Area {
         return setup.isChina() ? "principal" : roles.get(setup.random("tax").nextInt(roles.size()));
     }
 
+    /** Returns the venue's own country. */
+    public static String country(Setup setup) {
+        return setup.isChina() ? "CN" : "DE";
+    }
+
+    /** Returns when the venue's rate rises, if it does. */
+    public static OptionalLong rateChangeS(Setup setup) {
+        return setup.isChina() || role(setup).isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(TimeUnit.DAYS.toSeconds(changeDate(setup).toEpochDay()));
+    }
+
+    private static LocalDate changeDate(Setup setup) {
+        return setup.firstDate().plusDays(setup.days() / 2);
+    }
+
+    /** Returns the rate that the venue states for a country at a time, in hundredths of a percent; 0 if it states none. */
+    public static long rateBps(Setup setup, String country, long timeS) {
+        if (rateChangeS(setup).isEmpty()) {
+            return setup.isChina() && "CN".equals(country) ? CHINA_BPS : 0;
+        }
+        return switch (country) {
+            case "DE" -> timeS < rateChangeS(setup).getAsLong() ? FIRST_BPS : RAISED_BPS;
+            case "FR" -> FRANCE_BPS;
+            default -> 0;
+        };
+    }
+
     @Override
     public void configure(Setup setup) {
         if (!setup.isChina() && !role(setup).isEmpty()) {
             setup.addSetting(
-                    "vat { role = %s, country = DE, rate = 0.19, changes { %s = %s }, countries.FR.rate = 0.2 }"
-                            .formatted(role(setup), setup.firstDate().plusDays(setup.days() / 2), MAX_RATE));
+                    "vat { role = %s, country = DE, rate = 0.19, changes { %s = 0.25 }, countries.FR.rate = 0.2 }"
+                            .formatted(role(setup), changeDate(setup)));
             setup.addSetting("vat.seller { name = Venue, address = Berlin, tax-id = DE123456789 }");
         }
     }

@@ -1,0 +1,195 @@
+package org.calx.acceptance.simulator.venue.money;
+
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Leg;
+import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.internal.recovery.OpenItem;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
+
+/**
+ * The exchange holds and pays what a service's journals say. After a loss of data the log is ahead by the lost payments, until the
+ * service posts them again, and nothing is paid twice. What the operator's decisions leave of that lead is the new starting point.
+ */
+public final class CashCheck implements Check {
+    private record Route(DealId deal, int payerId, int payeeId) {}
+
+    private final World world;
+    private final Ledger ledger;
+    private final String service;
+    private final int agentId;
+    private final Map<Route, Long> lostMicros = new HashMap<>();
+    private final Map<Route, Long> repeatedMicros = new HashMap<>();
+    private final Map<Integer, Long> startMicros = new HashMap<>();
+    private final Differences differences;
+
+    /** If its sale is lost too, sold rent goes to its seller, whom the leg does not name. */
+    private long lostSoldRentMicros;
+
+    CashCheck(World world, Ledger ledger, String service) {
+        this.world = world;
+        this.ledger = ledger;
+        this.service = service;
+        agentId = world.staff()
+                .read("public/" + service + ".get_info", "")
+                .get("agent_id")
+                .asInt();
+        differences = new Differences(world);
+    }
+
+    /** Returns the accounts whose cash waits for the decision of lost payments, or for the exchange's answer. */
+    public static Set<Integer> accountsInDoubt(Transaction sql) {
+        Set<Integer> accountIds = new HashSet<>();
+        new OpenItems(sql).open(Recovery.PAYMENTS).forEach(item -> accountIds.addAll(item.difference.accounts()));
+        sql.query(
+                        "SELECT account, to_account FROM calx_payment WHERE state = 'SENT' OR step = 'PAY' AND state <> 'DONE'",
+                        row -> List.of(row.getInt(1), row.getInt(2)))
+                .forEach(accountIds::addAll);
+        return accountIds;
+    }
+
+    @Override
+    public void onStoreBack(String name, List<PostedEntry> lost) {
+        if (name.equals(service)) {
+            lost.forEach(posted -> addPayments(lostMicros, posted));
+            lostSoldRentMicros += lost.stream()
+                    .flatMap(this::legs)
+                    .filter(leg -> "sold_rent".equals(leg.purpose()))
+                    .mapToLong(Leg::micros)
+                    .sum();
+        }
+    }
+
+    @Override
+    public void onEntry(String name, PostedEntry posted) {
+        if (name.equals(service) && !lostMicros.isEmpty()) {
+            addPayments(repeatedMicros, posted);
+        }
+    }
+
+    private void addPayments(Map<Route, Long> sums, PostedEntry posted) {
+        legs(posted)
+                .filter(leg -> leg.kind() == Leg.Kind.PAYMENT
+                        && leg.from().accountId() != leg.to().accountId())
+                .forEach(leg -> sums.merge(
+                        new Route(
+                                posted.entry().deal(),
+                                leg.from().accountId(),
+                                leg.to().accountId()),
+                        leg.micros(),
+                        Long::sum));
+    }
+
+    private Stream<Leg> legs(PostedEntry posted) {
+        return posted.entry().legs().stream()
+                .filter(_ ->
+                        posted.entry().currency().name().equals(world.setup().currency()));
+    }
+
+    @Override
+    public void daily() {
+        world.venue().readStore(service, sql -> {
+            compare(sql);
+            return null;
+        });
+    }
+
+    private void compare(Transaction sql) {
+        Map<Integer, Long> gainedMicros = new TreeMap<>();
+        Map<Integer, Long> heldMicros = new HashMap<>();
+        world.customers().forEach(customer -> gainedMicros.put(customer.accountId(), 0L));
+        world.entries().of(service).stream()
+                .flatMap(this::legs)
+                .filter(leg -> leg.kind() != Leg.Kind.DEBT)
+                .forEach(leg -> {
+                    gainedMicros.merge(leg.from().accountId(), -leg.micros(), Long::sum);
+                    gainedMicros.merge(leg.to().accountId(), leg.micros(), Long::sum);
+                    heldMicros.merge(leg.from().accountId(), leg.from().isHeld() ? -leg.micros() : 0, Long::sum);
+                    heldMicros.merge(leg.to().accountId(), leg.to().isHeld() ? leg.micros() : 0, Long::sum);
+                });
+        lostMicros.keySet().forEach(route -> Stream.of(route.payerId, route.payeeId)
+                .forEach(id -> gainedMicros.putIfAbsent(id, 0L)));
+        Set<Integer> doubtfulIds = accountsInDoubt(sql);
+        Map<Integer, Long> leadMicros = maxLeadMicros(sql);
+        gainedMicros.forEach((id, micros) -> {
+            if (doubtfulIds.contains(id)) {
+                world.tally().skipped(service + "-cash");
+                return;
+            }
+            world.tally().judged(service + "-cash");
+            long loggedMicros = ledger.gainedMicros(id, agentId);
+            compare(
+                    "what account " + id + " has gained",
+                    micros + startMicros.getOrDefault(id, 0L),
+                    loggedMicros,
+                    leadMicros.getOrDefault(id, 0L) + lostSoldRentMicros);
+            // What the hold of a dismissed deal lacks is taken from its release.
+            long lackMicros = sql.number(
+                    "SELECT SUM(micros) FROM calx_deal_balance WHERE account = ? AND to_account = 0 AND micros < 0",
+                    id);
+            compare(
+                    "what is held of account " + id,
+                    heldMicros.getOrDefault(id, 0L) + lackMicros,
+                    ledger.heldMicros(id, agentId),
+                    0);
+            if (doubtfulIds.isEmpty()) {
+                startMicros.put(id, loggedMicros - micros);
+            }
+        });
+        if (doubtfulIds.isEmpty()) {
+            lostMicros.clear();
+            repeatedMicros.clear();
+            lostSoldRentMicros = 0;
+        }
+    }
+
+    /** For each account, the lost payments of its deals that were not posted again. A dismissal lets them stand beside their repeats. */
+    private Map<Integer, Long> maxLeadMicros(Transaction sql) {
+        Set<String> unbooked = sql
+                .query(
+                        "SELECT body FROM calx_open_item",
+                        row -> ApiJson.MAPPER.readValue(row.getString(1), OpenItem.class))
+                .stream()
+                .filter(item -> Recovery.PAYMENTS.equals(item.difference.kind())
+                        && item.decision != null
+                        && item.decision.decision() != ItemDecision.BOOK)
+                .map(item -> item.difference.deal())
+                .collect(Collectors.toSet());
+        Map<Integer, Long> leadMicros = new HashMap<>();
+        lostMicros.forEach((lost, micros) -> {
+            long leftMicros = unbooked.contains(lost.deal.toString())
+                    ? micros
+                    : Math.max(0, micros - repeatedMicros.getOrDefault(lost, 0L));
+            Stream.concat(lostMicros.keySet().stream(), repeatedMicros.keySet().stream())
+                    .filter(route -> route.deal.equals(lost.deal))
+                    .flatMap(route -> Stream.of(route.payerId, route.payeeId))
+                    .distinct()
+                    .forEach(id -> leadMicros.merge(id, leftMicros, Long::sum));
+        });
+        return leadMicros;
+    }
+
+    private void compare(String subject, long postedMicros, long loggedMicros, long maxLeadMicros) {
+        if (Math.abs(postedMicros - loggedMicros) > maxLeadMicros) {
+            differences.compare(
+                    service + "-journal",
+                    subject,
+                    BigDecimal.valueOf(postedMicros, Ledger.MICRO_DIGITS),
+                    BigDecimal.valueOf(loggedMicros, Ledger.MICRO_DIGITS));
+        }
+    }
+}

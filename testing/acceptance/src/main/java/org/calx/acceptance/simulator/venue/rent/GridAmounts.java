@@ -1,0 +1,129 @@
+package org.calx.acceptance.simulator.venue.rent;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.money.CashCheck;
+import org.calx.acceptance.simulator.venue.story.AmountCheck;
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
+import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.grid.internal.money.GridDeals;
+import org.calx.grid.internal.money.GridEntryType;
+import org.calx.service.internal.journal.Entry;
+import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
+import tools.jackson.databind.JsonNode;
+
+/** Judges each commit of the compute market by the rules of this package. */
+public final class GridAmounts implements Check {
+    private final World world;
+    private final GridStore store;
+    private final ShownTerms shown;
+    private final Fixings fixings;
+    private final Debts debts;
+    private final Set<String> reported = new HashSet<>();
+
+    /** Registers the check of each type of entry. */
+    public GridAmounts(World world, GridStore store) {
+        this.world = world;
+        this.store = store;
+        shown = new ShownTerms(world);
+        fixings = new Fixings(world);
+        debts = new Debts(store);
+        for (GridEntryType type : GridEntryType.values()) {
+            // An entry is judged with its commit. A new type does not compile until it is listed here, and fails until
+            // a rule expects its legs.
+            world.entries().check(type, _ -> switch (type) {
+                case RENT_HOLD,
+                        ORDER_HOLD,
+                        BOND_HOLD,
+                        CONTRACT_HOLD,
+                        FUNDING,
+                        RELEASE,
+                        USAGE,
+                        CORRECTION,
+                        AVAILABILITY_CREDIT,
+                        MAINTENANCE_CREDIT,
+                        RELEASE_FEE,
+                        FEE_REFUND,
+                        DAMAGES,
+                        CLOSE_OUT,
+                        CLOSE_OUT_CORRECTION,
+                        DEPOSIT_PAYOUT,
+                        INDEX_ADJUSTMENT,
+                        GREEN_PURCHASE,
+                        DEBT_PAYMENT,
+                        OUTAGE_USAGE -> AmountCheck.Verdict.JUDGED;
+            });
+        }
+    }
+
+    @Override
+    public void beforeCall(String method, JsonNode params) {
+        shown.beforeCall(method, params);
+    }
+
+    @Override
+    public void onCommit(String service, Transaction sql, List<PostedEntry> posted) {
+        if (JournalFeed.GRID.equals(service)) {
+            List<Entry> entries = posted.stream().map(PostedEntry::entry).toList();
+            judge(sql, entries, commit -> {
+                new CommitRules(commit, new Sales(commit)).apply();
+                debts.expectPayments(commit);
+            });
+            debts.follow(entries);
+        }
+    }
+
+    @Override
+    public void onStoreBack(String service, List<PostedEntry> lost) {
+        fixings.reset();
+        debts.reset(world.entries().of(JournalFeed.GRID));
+    }
+
+    /** Finds the calls, releases and collections that no commit has made. */
+    @Override
+    public void daily() {
+        world.venue().readStore(JournalFeed.GRID, sql -> {
+            Set<Integer> waitingIds = CashCheck.accountsInDoubt(sql);
+            judge(sql, List.of(), commit -> {
+                store.contracts.all().forEach(contract -> new SecurityRules(commit, contract, contract).checkAtRest());
+                store.accounts
+                        .all()
+                        .filter(account -> !waitingIds.contains(account.accountId))
+                        .forEach(account -> debts.checkAtRest(commit, account));
+            });
+            return null;
+        });
+    }
+
+    /** Reports what is wrong on today's curve, unless all is right on a curve that the market may still have. */
+    private void judge(Transaction sql, List<Entry> entries, Consumer<Commit> rules) {
+        List<List<Commit.Finding>> attempts = new ArrayList<>();
+        for (Curve curve : fixings.curves().toList()) {
+            Commit commit = new Commit(world, store, shown, sql, curve, entries);
+            rules.accept(commit);
+            attempts.add(commit.finish());
+            if (attempts.getLast().isEmpty()) {
+                return;
+            }
+        }
+        for (Commit.Finding finding : attempts.getFirst()) {
+            if (reported.add(finding.check() + " " + finding.subject())) {
+                world.violate(Promise.MONEY_IS_EXPLAINED, finding.check(), finding.subject() + " " + finding.text());
+                Stream.of(store.leases, store.contracts, store.orders)
+                        .flatMap(table -> table.changes().stream())
+                        .filter(change ->
+                                GridDeals.of(change.after()).toString().equals(finding.subject()))
+                        .forEach(change -> world.note(
+                                finding.subject() + " has changed: " + ApiJson.MAPPER.writeValueAsString(change)));
+            }
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package org.calx.acceptance.simulator.venue.rent;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.calx.acceptance.simulator.venue.money.TaxArea;
+import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.service.internal.tax.BillingRegister;
+
+/** The VAT of a commit's sales: what the bills state, and what a venue as principal keeps back from sellers. */
+final class Taxes {
+    /** The rate that the buyer pays, and the rate that the seller charges a venue that is the principal. */
+    record Rates(long saleBps, long purchaseBps) {}
+
+    private record Status(String country, boolean isBusiness) {}
+
+    private final Commit commit;
+    private final Setup setup;
+    private final Map<Integer, Long> dueMicros = new TreeMap<>();
+    private long billedMicros;
+    private int sales;
+
+    Taxes(Commit commit) {
+        this.commit = commit;
+        setup = commit.world.setup();
+    }
+
+    /** Books a sale at the rates of the time of its supply. */
+    void sell(Sales.Sale sale, long commissionMicros) {
+        Status venue = new Status(TaxArea.country(setup), true);
+        Status seller = status(sale.payeeId());
+        Rates rates = new Rates(
+                rateBps(isPrincipal() ? venue : seller, status(sale.payerId()), sale.suppliedS()),
+                rateBps(seller, venue, sale.suppliedS()));
+        book(sale, rates, sale.micros(), commissionMicros);
+    }
+
+    /** Books a refund at the rates of what it refunds: the sales of that time first, then later ones, then earlier ones. */
+    void refund(Sales.Sale sale) {
+        List<GridStore.Taxed> sold = commit.store
+                .taxed
+                .allBefore()
+                .filter(each -> each.contractId() == sale.contractId()
+                        && each.payerId() == sale.payerId()
+                        && each.payeeId() == sale.payeeId())
+                .toList();
+        long firstS = sold.stream()
+                .mapToLong(GridStore.Taxed::fromS)
+                .filter(fromS -> fromS <= sale.suppliedS())
+                .reduce(0, Math::max);
+        Comparator<GridStore.Taxed> earlierLast = Comparator.comparing(each -> each.fromS() < firstS);
+        long leftMicros = sale.micros();
+        for (GridStore.Taxed part : sold.stream()
+                .sorted(earlierLast.thenComparing(GridStore.Taxed::fromS))
+                .toList()) {
+            long micros = Math.clamp(part.micros(), 0, leftMicros);
+            book(sale, part.rates(), -micros, 0);
+            leftMicros -= micros;
+        }
+        // The rest was never sold to this buyer, as with a contract's resold hours, and has the venue's own rate.
+        long ownBps = TaxArea.rateBps(setup, TaxArea.country(setup), sale.suppliedS());
+        book(sale, new Rates(ownBps, ownBps), -leftMicros, 0);
+    }
+
+    private void book(Sales.Sale sale, Rates rates, long micros, long commissionMicros) {
+        long grossBps = ShownTerms.WHOLE_BPS + rates.saleBps;
+        long keptBps = isPrincipal() ? Math.max(0, rates.saleBps - rates.purchaseBps) : 0;
+        sales++;
+        billedMicros += sale.isBilled() ? micros * rates.saleBps / grossBps : 0;
+        dueMicros.put(sale.payeeId(), dueMicros(sale.payeeId()) + (micros - commissionMicros) * keptBps / grossBps);
+    }
+
+    /** Takes a seller's due tax within bounds. It is negative if the venue has kept back too much. */
+    long take(int sellerId, long minMicros, long maxMicros) {
+        long micros = Math.clamp(dueMicros(sellerId), minMicros, maxMicros);
+        dueMicros.put(sellerId, dueMicros(sellerId) - micros);
+        return micros;
+    }
+
+    /** Compares the tax on the bills, and the tax that is carried to later commits. */
+    void finish() {
+        compare(
+                "the bills",
+                commit.store.billedTaxMicros.changes().stream()
+                        .mapToLong(Mirror.Change::after)
+                        .sum(),
+                billedMicros);
+        dueMicros.forEach((sellerId, micros) -> compare(
+                "account " + sellerId,
+                Objects.requireNonNullElse(commit.store.dueTaxMicros.get(sellerId), 0L),
+                micros));
+    }
+
+    private void compare(String subject, long storedMicros, long micros) {
+        if (Math.abs(storedMicros - micros) > sales * Commit.ROUNDING_MICROS) {
+            commit.report("wrong-tax", "the tax of " + subject, "is " + storedMicros + " micros instead of " + micros);
+        }
+    }
+
+    private long dueMicros(int sellerId) {
+        return dueMicros.getOrDefault(
+                sellerId, Objects.requireNonNullElse(commit.store.dueTaxMicros.before(sellerId), 0L));
+    }
+
+    private boolean isPrincipal() {
+        return "principal".equals(TaxArea.role(setup));
+    }
+
+    /** An account without details is a consumer in the venue's country. */
+    private Status status(int accountId) {
+        return new BillingRegister(commit.sql)
+                .of(accountId)
+                .map(details -> new Status(details.country(), details.taxId().isPresent()))
+                .orElse(new Status(TaxArea.country(setup), false));
+    }
+
+    /** A business charges the rate of its buyer's country, except to a business abroad. */
+    private long rateBps(Status seller, Status buyer, long timeS) {
+        boolean isTaxed = seller.isBusiness && (!buyer.isBusiness || buyer.country.equals(seller.country));
+        return isTaxed ? TaxArea.rateBps(setup, buyer.country, timeS) : 0;
+    }
+}

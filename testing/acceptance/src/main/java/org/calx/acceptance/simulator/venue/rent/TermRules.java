@@ -1,0 +1,112 @@
+package org.calx.acceptance.simulator.venue.rent;
+
+import java.util.List;
+import java.util.Objects;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.state.Auction;
+import org.calx.grid.state.Lease;
+
+/** The prices by which the other rules count come from what was agreed, and stay. */
+record TermRules(Commit commit) {
+    private static final String CHECK = "wrong-price";
+
+    /** Whether a lease has got its first nodes in this commit. */
+    static boolean isJustPlaced(Mirror.Change<Lease> change) {
+        return !change.after().placements.isEmpty()
+                && (change.before() == null || change.before().placements.isEmpty());
+    }
+
+    void check(Mirror.Change<Lease> change) {
+        Lease lease = change.after();
+        if (lease.origin == Lease.Origin.AUCTION || lease.origin == Lease.Origin.DELIVERY) {
+            return;
+        }
+        if (isJustPlaced(change)) {
+            checkSource(lease);
+        } else if (change.before() != null) {
+            checkPrices(change.before(), lease);
+        }
+        lease.agreedCurveMicros.forEach((fromS, micros) -> {
+            boolean isNew = change.before() == null
+                    || !micros.equals(change.before().agreedCurveMicros.get(fromS));
+            if (isNew) {
+                long toS = commit.store
+                        .parts(lease.id)
+                        .mapToLong(part -> part.endS == fromS ? part.pendingEndS : 0)
+                        .filter(endS -> endS > 0)
+                        .findFirst()
+                        .orElse(lease.endS);
+                commit.requireEqual("wrong-agreed-curve", lease, micros, commit.curve.meanMicros(fromS, toS));
+            }
+        });
+    }
+
+    /** Hours that were sold keep their price. A workload's later hours may be bought anew, at no more than its renewal's price. */
+    private void checkPrices(Lease before, Lease lease) {
+        lease.pricesMicros.forEach((fromS, micros) -> {
+            long oldMicros = Hours.priceMicros(before, fromS);
+            boolean isSold =
+                    fromS < before.endS && (lease.renewal == null || Hours.usedUnitS(before, fromS, fromS + 1) > 0);
+            if (isSold) {
+                commit.requireEqual(CHECK, lease, micros, oldMicros);
+            }
+        });
+    }
+
+    /** A part of other hours has their price, and a buyer of resold hours has their price as its seller's cost. */
+    private void checkSource(Lease lease) {
+        Chain chain = new Chain(lease);
+        FirmContract contract = commit.store.contracts.get(lease.contract());
+        if (contract != null) {
+            commit.requireEqual(CHECK, lease, chain.costMicros(), contract.monthOf(lease).priceMicros);
+        } else if (lease.origin == Lease.Origin.BID && lease.contractId == 0) {
+            checkClearing(lease);
+        }
+        List<Long> pricesMicros = sources(lease, lease.accountId);
+        if (lease.origin == Lease.Origin.RESALE && !pricesMicros.contains(lease.priceMicros())) {
+            long boughtMicros = chain.links(chain.costMicros(), lease.priceMicros())
+                    .getLast()
+                    .boughtMicros();
+            boolean isOfUnpaidMonth = contract != null && lease.resellers.isEmpty();
+            commit.require(
+                    CHECK,
+                    lease,
+                    isOfUnpaidMonth || sources(lease, lease.seller).contains(boughtMicros),
+                    "has cost its seller " + boughtMicros + " micros, which it never paid");
+        } else if (lease.contractId != 0 && contract == null) {
+            commit.require(
+                    CHECK,
+                    lease,
+                    pricesMicros.contains(Hours.priceMicros(lease, lease.startS)),
+                    "is split off at another price");
+        }
+    }
+
+    /** The prices at which an account had hours of the same agreement at a lease's start. */
+    private List<Long> sources(Lease lease, int accountId) {
+        return commit.store
+                .parts(lease.contract())
+                .filter(part -> part != lease && part.accountId == accountId)
+                .map(part -> Objects.requireNonNullElse(commit.store.leases.before(part.id), part))
+                .map(part -> Hours.priceMicros(part, lease.startS))
+                .toList();
+    }
+
+    /** Every winner pays the lowest winning bid, or the reserve price if nodes are left over. */
+    private void checkClearing(Lease winner) {
+        Auction auction = commit.store.auctions.get(winner.sourceId);
+        List<Long> pricingIds = auction.soldNodes < auction.nodes
+                ? List.of(auction.leaseId)
+                : auction.bids.stream()
+                        .filter(id -> commit.store.leases.get(id).isLive())
+                        .toList();
+        commit.requireEqual(
+                CHECK,
+                winner,
+                winner.priceMicros(),
+                pricingIds.stream()
+                        .mapToLong(id -> commit.store.leases.before(id).priceMicros())
+                        .min()
+                        .orElseThrow());
+    }
+}
