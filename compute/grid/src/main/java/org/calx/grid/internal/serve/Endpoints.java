@@ -110,10 +110,9 @@ public final class Endpoints {
         }
         routes = next;
         // An instance in which someone works through a URL is not idle.
-        relay.takeUsedJobs().stream()
-                .map(running::get)
-                .filter(Objects::nonNull)
-                .forEach(target -> grid.leases.get(target.leaseId()).usedS = grid.nowS());
+        relay.takeUsedJobs().stream().map(running::get).filter(Objects::nonNull).forEach(target -> grid.leases
+                .get(target.leaseId())
+                .markUsed(grid.nowS()));
         markUsed();
         agents.values().removeIf(clusterId -> !hasLeases(grid.clusters.get(clusterId)));
         relay.publish(new Directory(next, running, Map.copyOf(agents)));
@@ -126,7 +125,7 @@ public final class Endpoints {
                 long count = requests(job.accountId, job.endpoint);
                 if (count != job.seenRequests) {
                     job.seenRequests = count;
-                    grid.leases.get(job.leaseId).usedS = grid.nowS();
+                    grid.leases.get(job.leaseId).markUsed(grid.nowS());
                 }
             }
         }

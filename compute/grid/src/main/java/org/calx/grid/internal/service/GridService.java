@@ -188,6 +188,15 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         savedFolders = new SavedFolders(grid);
         instances = new Instances(grid, rentals, renewals, jobs, secrets);
         instanceWatch = new InstanceWatch(grid, instances, rentals);
+        routeHolds();
+        departure = new Departure(grid);
+        monthUsage = new MonthUsage(grid, grid.clock, grid.settings, grid.leases, grid.conversions);
+        overview = new Overview(grid, monthUsage);
+        dealHolds = new DealHolds(grid);
+        leaseViews = new LeaseViews(grid.clock, grid.clusters, leases, carbon);
+    }
+
+    private void routeHolds() {
         escrow.onAnswer(Escrow.Kind.LEASE, (hold, reason) -> {
             lifecycle.onHold(hold, reason);
             renewals.onHold(hold, reason);
@@ -195,11 +204,6 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         });
         escrow.onAnswer(Escrow.Kind.BOND, fleets::onHold);
         escrow.onAnswer(Escrow.Kind.CERTIFICATES, certificates::onHold);
-        departure = new Departure(grid);
-        monthUsage = new MonthUsage(grid, grid.clock, grid.settings, grid.leases, grid.conversions);
-        overview = new Overview(grid, monthUsage);
-        dealHolds = new DealHolds(grid);
-        leaseViews = new LeaseViews(grid.clock, grid.clusters, leases, carbon);
     }
 
     @Override
