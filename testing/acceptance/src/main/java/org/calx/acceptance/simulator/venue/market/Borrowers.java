@@ -16,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Trait;
@@ -26,13 +27,17 @@ import tools.jackson.databind.JsonNode;
 record Borrowers(Board board, Finance finance) {
     private static final String WITH_AMOUNT = "'id': %s, 'amount': %s";
 
-    private static final int HEDGE_DAYS = 6;
+    private static final double RISE = 1.04;
+    private static final int HEDGE_LOTS = 64;
+
+    /** About the margin of a future, and well below its stress. */
+    private static final double MARGIN_SHARE = 0.1;
 
     List<Action> actions() {
         return List.of(
                 Finance.action(
                                 "loan.request",
-                                0.6,
+                                0.45,
                                 turn -> asOwner(turn, this::request),
                                 "register_titles",
                                 "request_loan",
@@ -52,12 +57,17 @@ record Borrowers(Board board, Finance finance) {
                                 "create_pool",
                                 "pledge_lease")
                         .basic(),
+                Finance.action("loan.hedge", 0.12, this::hedgeOnCredit),
+                Finance.action("loan.default", 0.08, this::walkAway),
                 Finance.action(
                         "title.give", 0.05, turn -> asOwner(turn, this::giveTitle), "transfer_title", "retire_title"),
                 Finance.action(
                         "title.secure",
                         0.12,
-                        turn -> asOwner(turn, this::secureContract),
+                        turn -> inTurn(turn).stream()
+                                .filter(each -> !PriceSetters.contracts(each).isEmpty())
+                                .map(turn::as)
+                                .forEach(this::secureContract),
                         "pledge_titles",
                         "accept_titles"),
                 Action.of("finance.stop-paying", 0.06, turn -> turn.customer().allow("finance", BigDecimal.ZERO))
@@ -95,17 +105,26 @@ record Borrowers(Board board, Finance finance) {
     private void request(Turn turn, List<JsonNode> titles) {
         int gpus = sum(turn.chance(0.3) ? titles : titles.subList(0, 1), "gpus").intValue();
         String ratio = turn.pick(List.of("ltv", "dscr", "hedge"));
-        String covenant =
-                "{'ratio': '%s', 'limit': %s, 'first_month': %s, 'window_months': 1, 'cure_days': %s, 'consequence': '%s'}"
-                        .formatted(
-                                ratio,
-                                turn.amount(0.03, 1.2),
-                                "dscr".equals(ratio) ? 1 : 0,
-                                turn.random().nextInt(1, 7),
-                                turn.pick(List.of("default", "trap_cash")));
-        BigDecimal commitment = turn.amount(500.0 * gpus, 8_000.0 * gpus);
+        String covenant = covenant(
+                ratio, turn.amount(0.01, 0.6), turn.random().nextInt(1, 5), turn.pick(List.of("default", "trap_cash")));
         BigDecimal line = "hedge".equals(ratio) ? turn.amount(1_000, 20_000) : BigDecimal.ZERO;
-        JsonNode loan = finance.command(
+        JsonNode loan = request(turn, gpus, line, covenant);
+        finance.answer(turn, loan, "cancel_loan", lender -> {
+            start(turn, lender, loan);
+            if (turn.chance(0.6)) {
+                pool(lender);
+            }
+        });
+    }
+
+    private static String covenant(String ratio, Number limit, int cureDays, String consequence) {
+        return "{'ratio': '%s', 'limit': %s, 'first_month': %s, 'window_months': 1, 'cure_days': %s, 'consequence': '%s'}"
+                .formatted(ratio, limit, "dscr".equals(ratio) ? 1 : 0, cureDays, consequence);
+    }
+
+    private JsonNode request(Turn turn, int gpus, BigDecimal line, String covenant) {
+        BigDecimal commitment = turn.amount(500.0 * gpus, 8_000.0 * gpus);
+        return finance.command(
                 turn,
                 "request_loan",
                 "'terms': {'model': '%s', 'gpus': %d, 'commitment': %s, 'rate': %s, 'months': %d, 'running_cost': 0.3, 'reserve_months': %d,"
@@ -121,30 +140,71 @@ record Borrowers(Board board, Finance finance) {
                 gpus * line.signum(),
                 line,
                 covenant);
-        finance.answer(turn, loan, "cancel_loan", lender -> {
-            fund(lender, loan);
-            finance.command(
-                    turn, "draw", WITH_AMOUNT, loan.get("id"), turn.chance(0.7) ? commitment : part(turn, commitment));
-            if (line.signum() > 0 && board.isOpen()) {
-                hedgeOnCredit(turn, lender, gpus);
-            } else if (turn.chance(0.6)) {
-                pool(lender);
-            }
-        });
     }
 
-    /** The lender guarantees the stress, and the borrower keeps only the margin free. Any rise then needs the hedge line. */
-    private void hedgeOnCredit(Turn borrower, Turn lender, int lots) {
-        String month = board.nearMonth(borrower);
-        BigDecimal price = board.price(month, 1);
-        Board.cross(borrower, month, -lots, price);
-        Guarantors.set(
-                lender, borrower.customer(), price.multiply(BigDecimal.valueOf((long) lots * Board.HOURS_PER_LOT)));
-        new Insurers(board, finance).tieUpCash(borrower, HEDGE_DAYS);
-    }
-
-    private void fund(Turn lender, JsonNode loan) {
+    private void start(Turn borrower, Turn lender, JsonNode loan) {
+        BigDecimal commitment = decimal(loan, "terms/commitment");
         finance.act(lender, "fund_loan", loan);
+        finance.command(
+                borrower,
+                "draw",
+                WITH_AMOUNT,
+                loan.get("id"),
+                borrower.chance(0.7) ? commitment : part(borrower, commitment));
+    }
+
+    /** The lender guarantees the stress, and the borrower sells futures until its margin takes all cash. A dearer trade then draws on the hedge line. */
+    private void hedgeOnCredit(Turn turn) {
+        if (!board.isOpen() || board.months().isEmpty()) {
+            return;
+        }
+        asOwner(turn, (borrower, _) -> borrower.other().map(turn::as).ifPresent(lender -> {
+            start(
+                    borrower,
+                    lender,
+                    request(borrower, 1, turn.amount(5_000, 50_000), covenant("hedge", 1, 1, "trap_cash")));
+            String month = board.months().get(2);
+            BigDecimal price = board.price(month, 1);
+            double value = price.doubleValue() * HEDGE_LOTS * Board.HOURS_PER_LOT;
+            turn.world().bank().deposit(lender.customer(), cents(2 * value));
+            Guarantors.set(lender, borrower.customer(), cents(value));
+            new Insurers(board, finance).tieUpCash(borrower, cents(value * MARGIN_SHARE));
+            IntStream.iterate(HEDGE_LOTS, lots -> lots > 0, lots -> lots / 2).forEach(lots -> turn.world()
+                    .guard(
+                            "hedging",
+                            () -> Board.against(
+                                    lender,
+                                    month,
+                                    -lots,
+                                    price,
+                                    () -> Board.order(borrower, month, -lots, price, Board.IMMEDIATE))));
+            BigDecimal dearer = board.price(month, RISE);
+            inTurn(lender).stream()
+                    .skip(1)
+                    .filter(each -> each != borrower.customer())
+                    .findFirst()
+                    .map(turn::as)
+                    .ifPresent(third -> Board.against(
+                            third,
+                            month,
+                            2 * HEDGE_LOTS,
+                            dearer,
+                            () -> Board.order(lender, month, 2 * HEDGE_LOTS, dearer, Board.IMMEDIATE)));
+        }));
+    }
+
+    /** Takes loans whose covenant cannot be met, and leaves their lenders too little cash to share. */
+    private void walkAway(Turn turn) {
+        asOwner(turn, (borrower, titles) -> {
+            titles.stream().limit(2).forEach(_ -> borrower.other()
+                    .map(turn::as)
+                    .ifPresent(lender -> start(
+                            borrower,
+                            lender,
+                            request(borrower, 1, BigDecimal.ZERO, covenant("ltv", 0, 1, "default")))));
+            new Insurers(board, finance).tieUpCash(borrower, turn.amount(100, 2_000));
+            borrower.customer().allow("finance", BigDecimal.ZERO);
+        });
     }
 
     private static BigDecimal part(Turn turn, BigDecimal amount) {
@@ -167,7 +227,7 @@ record Borrowers(Board board, Finance finance) {
                     boolean isBreached = !rows(loan.get("covenants"), "state", "breached", "uncured")
                             .isEmpty();
                     if (is(loan, "state", "requested")) {
-                        fund(turn, loan);
+                        finance.act(turn, "fund_loan", loan);
                     } else if (loan.hasNonNull("auction") && turn.chance(0.8)) {
                         pay(
                                 turn,
@@ -238,6 +298,9 @@ record Borrowers(Board board, Finance finance) {
                         .filter(loan -> micros(loan, "undrawn") == 0 && micros(loan, "loan/outstanding") > 0)
                         .map(loan -> loan.get("id"))
                         .toList();
+        if (loanIds.isEmpty()) {
+            return;
+        }
         BigDecimal junior = lender.chance(0.5) ? new BigDecimal("0.002") : lender.amount(0.1, 0.5);
         JsonNode pool = finance.command(
                 lender,
@@ -267,21 +330,24 @@ record Borrowers(Board board, Finance finance) {
                         () -> turn.call("private/finance.retire_title", "'title_id': %s", id));
     }
 
-    private void secureContract(Turn turn, List<JsonNode> titles) {
-        turn.any(PriceSetters.contracts(turn.customer())).ifPresent(contract -> {
-            JsonNode statement =
-                    turn.call("private/grid.get_contract_statement", "'contract_id': %s", contract.get("contract_id"));
-            JsonNode loan = finance.command(
-                            turn,
-                            "pledge_titles",
-                            "'contract': %s, 'model': '%s', 'gpus': %s, 'amount': %s",
-                            statement,
-                            board.model(),
-                            turn.pick(titles).get("gpus"),
-                            turn.amount(2_000, 60_000))
-                    .get("loan");
-            party(turn, loan, "lender").ifPresent(other -> finance.act(other, "accept_titles", loan));
-        });
+    private void secureContract(Turn turn) {
+        List<JsonNode> titles = rows(titles(turn.customer(), board.model()), "loan_id", "");
+        turn.any(PriceSetters.contracts(turn.customer()))
+                .filter(_ -> !titles.isEmpty())
+                .ifPresent(contract -> {
+                    JsonNode statement = turn.call(
+                            "private/grid.get_contract_statement", "'contract_id': %s", contract.get("contract_id"));
+                    JsonNode loan = finance.command(
+                                    turn,
+                                    "pledge_titles",
+                                    "'contract': %s, 'model': '%s', 'gpus': %s, 'amount': %s",
+                                    statement,
+                                    board.model(),
+                                    turn.pick(titles).get("gpus"),
+                                    turn.amount(2_000, 60_000))
+                            .get("loan");
+                    party(turn, loan, "lender").ifPresent(other -> finance.act(other, "accept_titles", loan));
+                });
     }
 
     /** Repays the customer's loans and gives up its titles. */

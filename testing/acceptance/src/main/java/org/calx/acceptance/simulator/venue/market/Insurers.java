@@ -18,12 +18,26 @@ import tools.jackson.databind.JsonNode;
 record Insurers(Board board, Finance finance) {
     static final String FOREIGN = "EUR";
 
+    private static final int TIED_DAYS = 5;
+
     List<Action> actions() {
         return List.of(
-                Finance.action("policy", 0.3, this::insure, "request_policy", "cancel_policy", "underwrite"),
+                Finance.action(
+                        "policy", 0.3, turn -> insure(holder(turn)), "request_policy", "cancel_policy", "underwrite"),
                 Finance.action("swap", 0.2, this::swap, "request_swap", "cancel_swap", "accept_swap"),
                 Finance.action(
                         "currency", 0.15, this::exchange, "quote_currency", "cancel_currency_quote", "buy_currency"));
+    }
+
+    /** Few customers buy a delivery, so one who does takes half of the steps. */
+    private static Turn holder(Turn turn) {
+        return Borrowers.inTurn(turn).stream()
+                .filter(each -> !rows(PrivateDeals.deliveries(each), "buyer", each.accountId())
+                        .isEmpty())
+                .findFirst()
+                .filter(_ -> turn.chance(0.5))
+                .map(turn::as)
+                .orElse(turn);
     }
 
     private void insure(Turn turn) {
@@ -44,8 +58,8 @@ record Insurers(Board board, Finance finance) {
         finance.answer(turn, policy, "cancel_policy", insurer -> finance.act(insurer, "underwrite", policy));
     }
 
-    /** Offers all free cash as the premium of a policy that nobody takes, and that lapses after some days. */
-    void tieUpCash(Turn turn, int days) {
+    /** Offers the free cash beyond an amount as the premium of a policy that nobody takes, and that lapses after some days. */
+    void tieUpCash(Turn turn, BigDecimal kept) {
         LocalDate lastDate =
                 turn.world().setup().firstDate().plusDays(turn.world().setup().days());
         finance.command(
@@ -53,8 +67,9 @@ record Insurers(Board board, Finance finance) {
                 "request_policy",
                 "'terms': {'put': {'index': '%s', 'gpus': 1, 'strike': 1, 'expiry': '%s'}}, 'premium': %s",
                 board.model(),
-                Collections.min(List.of(lastDate, turn.world().today().plusDays(days))),
+                Collections.min(List.of(lastDate, turn.world().today().plusDays(TIED_DAYS))),
                 decimal(Finance.read(turn.customer(), "get_account"), "withdrawable")
+                        .subtract(kept)
                         .setScale(2, RoundingMode.DOWN));
     }
 

@@ -43,7 +43,7 @@ record PrivateDeals(Board board) {
                         this::buyAmericanOption,
                         "private/calx.exercise",
                         "private/calx.instruct_exercise"),
-                board.inSession("market.forward", 0.08, this::tradeForward));
+                board.inSession("market.forward", 0.12, this::tradeForward));
     }
 
     private void block(Turn turn) {
@@ -142,7 +142,7 @@ record PrivateDeals(Board board) {
                         "--future",
                         board.months().get(1),
                         "--last-trading",
-                        soon(turn))
+                        turn.world().today())
                 .ifPresent(name -> {
                     Board.cross(turn, name, Board.anyLots(turn, 2), cents(board.index()));
                     turn.world()

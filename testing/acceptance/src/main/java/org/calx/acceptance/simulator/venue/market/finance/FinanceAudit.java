@@ -32,6 +32,7 @@ public final class FinanceAudit implements Check {
     private final AgreedTerms terms;
     private final ReceivableRules receivables;
     private final FundRules funds;
+    private final SwapRules swaps;
     private final Map<String, DealRules> rules = new LinkedHashMap<>();
     private Set<String> dueYesterday = Set.of();
     private Instant lastEvening = Instant.EPOCH;
@@ -42,6 +43,7 @@ public final class FinanceAudit implements Check {
         commit = new Commit(world);
         terms = new AgreedTerms(commit);
         receivables = new ReceivableRules(commit);
+        swaps = new SwapRules(commit);
         funds = new FundRules(commit);
         UnitLoanRules unitLoans = new UnitLoanRules(commit, funds);
         // In the order in which one deal's cash or price reaches the next.
@@ -51,7 +53,7 @@ public final class FinanceAudit implements Check {
                         new EstateRules(commit, receivables, unitLoans),
                         new PoolRules(commit),
                         new PolicyRules(commit),
-                        new SwapRules(commit),
+                        swaps,
                         new CurrencyRules.Deals(commit),
                         new CurrencyRules.Quotes(commit),
                         new UnitRules.Offers(commit),
@@ -69,6 +71,8 @@ public final class FinanceAudit implements Check {
     public void beforeCall(String method, JsonNode params) {
         if (method.startsWith("private/finance.")) {
             commit.onSent(params);
+        } else if ("private/supervision.set_control_group".equals(method)) {
+            swaps.onGrouped(params.get("account_id").asLong());
         }
     }
 

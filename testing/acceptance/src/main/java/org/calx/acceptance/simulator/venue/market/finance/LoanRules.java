@@ -153,7 +153,7 @@ final class LoanRules extends DealRules {
         boolean isBilled = documents.gap(loan, "accrued_to_s") > 0
                 || billedMonths(stored.loan()) > billedMonths(loan)
                 || !debt.isLive() && stored.dueMicros() == stored.owedMicros();
-        if (loan.is("state", "active") && isBilled) {
+        if (loan.is("state", "active") && isBilled && timeS < stored.loan().get("accrued_to_s") + DAY_S) {
             debt.bill(timeS);
         }
         return debt;

@@ -5,8 +5,10 @@ import static org.calx.acceptance.simulator.venue.market.finance.Arithmetic.HOUR
 import static org.calx.acceptance.simulator.venue.market.finance.Arithmetic.share;
 import static org.calx.finance.internal.money.FinanceEntryType.SWAP_SETTLEMENT;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.grid.state.Lease;
@@ -17,6 +19,8 @@ import org.calx.service.store.Transaction;
 final class SwapRules extends DealRules {
     private static final String HOLDERS = "holder_deposit";
     private static final String COUNTERPARTYS = "counterparty_deposit";
+
+    private final Set<Long> groupedIds = new HashSet<>();
 
     SwapRules(Commit commit) {
         super(commit, "swap", SWAP_SETTLEMENT);
@@ -83,9 +87,15 @@ final class SwapRules extends DealRules {
         return commit.world.venue().readStore(JournalFeed.GRID, sql -> sql.query(query, reader));
     }
 
+    /** Takes an account that compliance has put into a group. */
+    void onGrouped(long accountId) {
+        groupedIds.add(accountId);
+    }
+
     private boolean isRelated(long accountId) {
-        return commit.world.allCustomers().stream()
-                .anyMatch(each -> each.accountId() == accountId && each.is(Trait.RELATED));
+        return groupedIds.contains(accountId)
+                || commit.world.allCustomers().stream()
+                        .anyMatch(each -> each.accountId() == accountId && each.is(Trait.RELATED));
     }
 
     private long gainMicros(Doc terms, long meteredGpuS) {

@@ -75,7 +75,10 @@ final class UnitLoanRules extends DealRules {
         if (!commit.isBackdated(posted) || !COLLATERAL.equals(leg.from().name())) {
             return;
         }
-        long micros = commit.repeatsLost(posted, Commit::micros) ? Commit.micros(posted) : 0;
+        long micros = commit.repeatsLost(
+                        posted, each -> each.entry().legs().getFirst().micros())
+                ? leg.micros()
+                : 0;
         if (Commit.isOf(posted, RETURN)) {
             deliver(loan, Commit.quantity(posted));
             release(loan, micros);
