@@ -94,7 +94,7 @@ public final class FinanceAudit implements Check {
     @Override
     public void onCommit(String service, Transaction sql, List<PostedEntry> entries) {
         if (JournalFeed.GRID.equals(service)) {
-            entries.forEach(receivables::onGridEntry);
+            receivables.onGridCommit(sql);
             return;
         }
         commit.read(sql, entries);

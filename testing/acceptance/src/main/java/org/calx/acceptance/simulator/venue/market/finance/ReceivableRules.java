@@ -9,11 +9,13 @@ import static org.calx.finance.internal.money.FinanceEntryType.RECEIVABLE_PAYMEN
 import static org.calx.finance.internal.money.FinanceEntryType.RECEIVABLE_SALE;
 
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
-import org.calx.service.internal.journal.Leg;
-import org.calx.service.internal.journal.PostedEntry;
+import java.util.SequencedSet;
+import org.calx.service.method.ApiJson;
+import org.calx.service.store.Transaction;
 
 /** Sold rent and sold payments of deliveries. An investor pays the price once, and gets what is earned from then on, up to the face value. */
 final class ReceivableRules extends DealRules {
@@ -24,19 +26,33 @@ final class ReceivableRules extends DealRules {
     /** A quarter of the rounding of the shown shortfall share, in millionths. */
     private static final long QUOTE_ROUNDING = 15;
 
-    /** All sold rent that the compute market has paid, by investor. */
-    private final Map<Long, Long> paidByGridMicros = new HashMap<>();
+    /** Each total in micros that the compute market has paid on a sale, oldest first. The checks of rent recompute them. */
+    private final Map<Long, SequencedSet<Long>> paidByGrid = new HashMap<>();
 
     ReceivableRules(Commit commit) {
         super(commit, "receivable", RECEIVABLE_SALE, RECEIVABLE_PAYMENT);
     }
 
-    void onGridEntry(PostedEntry posted) {
-        soldRent(posted).forEach(leg -> paidByGridMicros.merge((long) leg.to().accountId(), leg.micros(), Long::sum));
+    void onGridCommit(Transaction sql) {
+        for (long rowId : commit.world.entries().writtenRows("account")) {
+            sql.first(
+                            "SELECT body FROM account WHERE rowid = ?",
+                            row -> new Doc(null, ApiJson.MAPPER.readTree(row.getString(1))),
+                            rowId)
+                    .ifPresent(seller -> seller.keys("sold_rents").forEach(id -> paidByGrid(Long.parseLong(id))
+                            .addLast(seller.get("sold_rents/" + id + "/paid_micros"))));
+        }
     }
 
-    private static Stream<Leg> soldRent(PostedEntry posted) {
-        return posted.entry().legs().stream().filter(leg -> "sold_rent".equals(leg.purpose()));
+    private SequencedSet<Long> paidByGrid(long saleId) {
+        return paidByGrid.computeIfAbsent(saleId, _ -> new LinkedHashSet<>(List.of(0L)));
+    }
+
+    /** Returns what escrow has paid the investor. */
+    private long directMicros(Doc sale) {
+        return isRent(sale)
+                ? paidByGrid(sale.id().number()).getLast()
+                : assignedMicros(sale) - sale.get("assigned_before_micros");
     }
 
     static long arrearsMicros(Doc sale) {
@@ -127,21 +143,10 @@ final class ReceivableRules extends DealRules {
                 "its quote is wrong by " + errorMicros + " micros");
     }
 
-    /** Counts what escrow has paid the investor. The compute market's legs name the investor, but not the sale. */
+    /** Counts what escrow has paid the investor. The compute market may have paid more since its last report. */
     private void countDirect(Doc sale) {
-        long paidMicros = assignedMicros(sale) - sale.get("assigned_before_micros");
-        if (isRent(sale)) {
-            long othersMicros = documents
-                    .all(kind)
-                    .filter(other -> isRent(other)
-                            && other.counterparty() == sale.counterparty()
-                            && !other.id().equals(sale.id()))
-                    .mapToLong(other -> other.get("direct_micros"))
-                    .sum();
-            paidMicros = Math.min(
-                    documents.after(sale).get("direct_micros"),
-                    paidByGridMicros.getOrDefault(sale.counterparty(), 0L) - othersMicros);
-        }
+        long storedMicros = documents.after(sale).get("direct_micros");
+        long paidMicros = paidByGrid(sale.id().number()).contains(storedMicros) ? storedMicros : directMicros(sale);
         long micros = Math.min(
                 paidMicros - sale.get("direct_micros"), sale.micros("terms/face") - sale.get("collected_micros"));
         sale.add("direct_micros", micros).add("collected_micros", micros);
@@ -181,6 +186,9 @@ final class ReceivableRules extends DealRules {
         return when(
                         sale.is("state", "active") && earnedMicros(sale) > sale.get("earned_micros"),
                         "earnings beyond " + sale.get("earned_micros"))
+                .or(() -> when(
+                        sale.is("state", "active") && directMicros(sale) > sale.get("direct_micros"),
+                        "the count of rent beyond " + sale.get("direct_micros")))
                 .or(() -> when(isPayable, "a payment beyond " + sale.get("collected_micros")));
     }
 }
