@@ -190,7 +190,7 @@ final class VenuePictures implements EventReader {
                 id,
                 future.product.spec.productId(),
                 years,
-                future.isOpen(),
+                future.isOpen() && !isPastLastDay(future),
                 future.product.spec.tickMicros(),
                 future.spec.unitsPerLot(),
                 future.markMicros(),
@@ -200,6 +200,11 @@ final class VenuePictures implements EventReader {
                 orders.isBusy(id, Side.BUY) || orders.isBusy(id, Side.SELL),
                 new Expiry(future.product.spec.code(), future.spec.lastTradingDay()),
                 options);
+    }
+
+    /** A contract stays listed until its last fixing is final, but takes no orders meanwhile. */
+    private static boolean isPastLastDay(InstrumentView instrument) {
+        return instrument.product.market.businessDay() > instrument.spec.lastTradingDay();
     }
 
     private static Month withQuotes(Month month, Map<Integer, OrderView[]> working, OrderPort orders) {
@@ -214,7 +219,7 @@ final class VenuePictures implements EventReader {
             InstrumentView option, AccountView account, OrderView[] own, OrderPort orders, Map<Integer, Owed> owed) {
         int id = option.spec.instrumentId();
         // One that waits for its exercise takes no orders, while its month trades on.
-        boolean isOver = option.exerciseStyle() != null && !option.isOpen();
+        boolean isOver = isPastLastDay(option) || option.exerciseStyle() != null && !option.isOpen();
         return new Option(
                 id,
                 option.spec.option().type() == OptionType.CALL,
