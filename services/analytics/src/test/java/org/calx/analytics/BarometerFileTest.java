@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The barometer's way from the index to the public. */
 class BarometerFileTest {
     private static final Instant NOW = Instant.parse("2026-03-02T21:00:00Z");
+    private static final String FUTURE_ROW = "2026-03-03,list,p0,,US,H100,1,on-demand,USD,gpu-hour,2,,desk,%d\n";
 
     @TempDir
     Path folder;
@@ -28,7 +29,7 @@ class BarometerFileTest {
         String rows = IntStream.range(0, providers)
                 .mapToObj(at ->
                         "2026-03-02,list,p" + at + ",,US,H100,1,on-demand,USD,gpu-hour,2,,desk," + generated + "\n")
-                .collect(Collectors.joining("", ObservationCsv.HEADER + "\n", ""));
+                .collect(Collectors.joining("", ObservationCsv.HEADER + "\n", FUTURE_ROW.formatted(generated)));
         index.setOtherInputs(List.of(Files.writeString(folder.resolve("rows.csv"), rows)));
         index.publishIfDue(NOW);
     }
@@ -54,6 +55,7 @@ class BarometerFileTest {
         print(index, 8, 1);
         index.updateBarometer(NOW);
         assertThat(offers(file).value().orElseThrow()).isEqualByComparingTo("6");
+        assertThat(offers(file).date()).isEqualTo("2026-03-02");
         assertThat(offers(file).simulated()).isFalse();
 
         index.updateBarometer(NOW.plus(Duration.ofHours(1)));

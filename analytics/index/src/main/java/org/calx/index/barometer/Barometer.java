@@ -58,6 +58,13 @@ public final class Barometer {
     /** As {@link #of(List, Methodology, Map)}; the log is told which rows take no part. */
     public static Result of(List<Path> inputs, Methodology rules, Map<Integer, Double> powerByDay, RowLog log)
             throws IOException {
+        return of(inputs, rules, powerByDay, log, LocalDate.MAX);
+    }
+
+    /** Reads it as of a date, or of the inputs' first day if that is later. Rows of later days take no part. */
+    public static Result of(
+            List<Path> inputs, Methodology rules, Map<Integer, Double> powerByDay, RowLog log, LocalDate asOf)
+            throws IOException {
         Barometer barometer = new Barometer(powerByDay);
         try (DayStore store = new DayStore()) {
             ObservationReader.read(inputs, rules.blendsRentals(), rules.prefersTrades(), log, row -> {
@@ -71,7 +78,9 @@ public final class Barometer {
                         + DailyFixings.MAX_DAYS + " days");
             }
             DailyFixings engine = new DailyFixings(rules, log, Decisions.among(inputs));
-            int last = store.days().last();
+            int last = store.days().stream()
+                    .filter(day -> day <= asOf.toEpochDay())
+                    .reduce(store.days().first(), Math::max);
             for (int day = store.days().first(); day <= last; day++) {
                 engine.day(day, store.take(day)).fixings().forEach(barometer::remember);
                 barometer.remember(day, new MarketDay(engine.figures()));

@@ -221,7 +221,7 @@ public final class IndexService {
     }
 
     /**
-     * Writes {@code barometer.csv} beside the folder of figures, if new inputs have been printed since and the file is older than an
+     * Writes {@code barometer.csv} beside the folder of figures, if new inputs or days have been printed since and the file is older than an
      * hour. Each status ends in {@code -generated} if any of the last day's fixings does.
      *
      * @throws InputException if an input cannot be used
@@ -232,14 +232,16 @@ public final class IndexService {
         }
         isBarometerStale = false;
         List<String> fixings = fixings(null);
-        String version = new LastRun(out).version();
+        LocalDate today = LocalDate.ofInstant(published, zone);
+        String version = new LastRun(out).version() + " " + today;
         if (fixings.size() == 1 || version.equals(barometerVersion)) {
             return;
         }
         barometerDue = wallTime.plus(BAROMETER_INTERVAL);
         String mark = fixings.stream().anyMatch(line -> line.endsWith(GENERATED)) ? GENERATED : "";
-        Barometer.Result result = Barometer.of(
-                Stream.concat(otherInputs.stream(), store.inputs().stream()).toList(), rules, Map.of());
+        List<Path> inputs =
+                Stream.concat(otherInputs.stream(), store.inputs().stream()).toList();
+        Barometer.Result result = Barometer.of(inputs, rules, Map.of(), RowLog.counting(inputs), today);
         StringBuilder text = new StringBuilder("date,measure,scope,value,standard_error,status,note\n");
         result.readings()
                 .forEach(reading ->
