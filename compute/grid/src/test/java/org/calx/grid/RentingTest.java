@@ -49,6 +49,7 @@ class RentingTest extends MarketTestBase {
         assertThat(market.call(SELLER, "get_fleet", new NoParams(), Fleet.class).earned())
                 .isEqualByComparingTo("240");
         assertThat(market.bill(ALICE)).singleElement().satisfies(row -> assertThat(row)
+                .containsEntry("BillingAccountName", "account " + ALICE)
                 .containsEntry("BilledCost", "240.00")
                 .containsEntry("PricingQuantity", "96")
                 .containsEntry("ListUnitPrice", "2.5")

@@ -310,8 +310,7 @@ public final class Tunnels implements DataHandler {
                             KeyAccess.RENTS,
                             TimeUnit.SECONDS.toMillis(grid.realS()));
             boolean isOver = !isAllowed
-                    || each.buyer.in.isDrained()
-                    || each.buyer.out.hasEnded() && each.buyer.in.hasEnded()
+                    || isFinished(ends.get(each.buyer.ticket))
                     || Stream.of(each.buyer, each.agent).anyMatch(end -> nowNs - end.seenNs.get() > MAX_SILENCE_NS);
             if (isOver) {
                 each.slot.close();
@@ -323,6 +322,11 @@ public final class Tunnels implements DataHandler {
             }
             return isOver;
         });
+    }
+
+    /** Takes the end that the buyer reads, because a terminal's last output and reason reach it after its SSH connection has ended. */
+    private static boolean isFinished(End buyer) {
+        return buyer.in.isDrained() || buyer.out.hasEnded() && buyer.in.hasEnded();
     }
 
     @Override

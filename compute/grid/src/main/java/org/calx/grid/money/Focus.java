@@ -10,6 +10,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
@@ -81,6 +84,18 @@ public final class Focus {
         this.accountId = accountId;
         this.periodStartS = periodStartS;
         this.periodEndS = periodEndS;
+    }
+
+    /**
+     * Puts the account's name into a bill's rows, which otherwise call it by its number. Internal: not a supported API.
+     *
+     * @param lookup is asked only if the bill has rows
+     */
+    public static Bill named(Bill bill, Supplier<Optional<String>> lookup) {
+        if (!bill.rows().isEmpty()) {
+            lookup.get().ifPresent(name -> bill.rows().forEach(row -> row.put("BillingAccountName", name)));
+        }
+        return bill;
     }
 
     /** With VAT a charge is two rows, its net amount and its tax, whose sum is what was paid. */

@@ -1,5 +1,6 @@
 package org.calx.grid.internal.facts;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,16 +53,21 @@ public record MeteredTotals(
         return new MeteredUse(List.copyOf(days.values()), accountId == 0 ? regions() : List.of());
     }
 
+    /** Only a lease that was charged past its agreed length can have free time, so the others are not loaded. */
     private Stream<RentDay> billed(int accountId) {
+        Map<Long, Boolean> withFreeTime = new HashMap<>();
         return transactions
                 .sql()
                 .query(
                         """
-                SELECT c.account, c.seller, c.cluster, c.model, MIN(c.from_s), SUM(c.unit_s), SUM(c.micros)
+                SELECT c.account, c.seller, c.cluster, c.model, MIN(c.from_s), SUM(c.unit_s), SUM(c.micros), c.lease,
+                    MAX(c.to_s - r.agreed_s - r.length_s)
                 FROM charge c JOIN rental r ON r.lease = c.lease
                 WHERE c.booked_s >= ? AND c.kind = 'USAGE' AND c.tier <> 'SPOT' AND r.length_s < ? AND ? IN (0, c.account, c.seller)
-                GROUP BY c.account, c.seller, c.cluster, c.model, c.from_s /""" + DAY_S,
+                GROUP BY c.account, c.seller, c.cluster, c.model, c.lease, c.from_s /""" + DAY_S,
                         row -> relations.areRelated(row.getInt(1), row.getInt(2))
+                                        || row.getLong(9) > 0
+                                                && withFreeTime.computeIfAbsent(row.getLong(8), this::hasFreeTime)
                                 ? Optional.<RentDay>empty()
                                 : Optional.of(day(
                                         row.getString(4),
@@ -76,10 +82,17 @@ public record MeteredTotals(
                 .flatMap(Optional::stream);
     }
 
+    /** The time in which a lease could not renew is free, which would look like a fall of its rent. */
+    private boolean hasFreeTime(long leaseId) {
+        return leases.find(leaseId)
+                .filter(lease -> lease.pricesMicros.containsValue(0L))
+                .isPresent();
+    }
+
     private Stream<RentDay> unbilled(int accountId) {
         return leases.open().stream()
                 .filter(lease -> accountId == 0 || lease.accountId == accountId || lease.seller == accountId)
-                .filter(lease -> !Enrolment.CPU.equals(lease.model))
+                .filter(lease -> !Enrolment.CPU.equals(lease.model) && !hasFreeTime(lease.id))
                 .flatMap(lease -> LongStream.rangeClosed(
                                 lease.settledS / DAY_S, Math.min(lease.endS, clock.nowS()) / DAY_S)
                         .boxed()

@@ -63,6 +63,7 @@ import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.views.WholePrices;
+import org.calx.grid.money.Focus;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Account;
@@ -73,11 +74,12 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.service.Invoice;
 import org.calx.service.ServiceMethods;
+import org.calx.service.internal.tax.AccountNames;
 import org.calx.service.method.MethodSpec;
 import org.calx.service.method.NoParams;
 
 /** The methods of buyers. */
-record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
+record BuyerMethods(GridService service, ServiceMethods<Grid> methods, AccountNames names) {
 
     void declare() {
         shopping();
@@ -351,7 +353,9 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods) {
                         "Returns the charges that were booked in a month, in the FOCUS format.",
                         new GetBill(Optional.of("2027-01"), PAGING),
                         new Bill(List.of(Map.of("BilledCost", "240.00")), Optional.empty())),
-                (caller, request) -> service.bills.bill(caller.accountId(), request));
+                (caller, request) -> Focus.named(
+                        service.bills.bill(caller.accountId(), request),
+                        () -> names.billed(grid.sql(), caller.accountId())));
         methods.stored(
                 command(
                                 "match_energy",

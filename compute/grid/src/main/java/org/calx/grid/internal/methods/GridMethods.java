@@ -40,8 +40,9 @@ public final class GridMethods {
         GridOrphans.declare(service, api);
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();
-        new BuyerMethods(service, methods).declare();
-        new PaperMethods(service, methods, new AccountNames(service.grid.runtime::venue, config)).declare(api);
+        AccountNames names = new AccountNames(service.grid.runtime::venue, config);
+        new BuyerMethods(service, methods, names).declare();
+        new PaperMethods(service, methods, names).declare(api);
         new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
         new TaskMethods(service, methods).declare();
         new StorageMethods(new StoredFiles(service.grid, service.jobFiles.files()), methods).declare();

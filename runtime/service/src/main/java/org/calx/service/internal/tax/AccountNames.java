@@ -9,6 +9,7 @@ import org.calx.service.internal.facts.FactClient;
 import org.calx.service.internal.facts.SharedFacts;
 import org.calx.service.internal.facts.SharedFacts.Ids;
 import org.calx.service.internal.facts.SharedFacts.Texts;
+import org.calx.service.store.Transaction;
 import org.calx.view.VenueMirror;
 
 /**
@@ -35,6 +36,14 @@ public final class AccountNames {
     /** Blocks for up to five seconds. Empty if the name is erased, or the identity service does not answer. */
     Optional<String> of(int accountId) {
         return venue.get().accounts().find(accountId).flatMap(account -> resolve(account.name));
+    }
+
+    /** Returns the name that a paper would carry: that of the billing details, or else the account's own. It may block as {@link #of} does. */
+    public Optional<String> billed(Transaction sql, int accountId) {
+        return new BillingRegister(sql)
+                .of(accountId)
+                .map(details -> details.party().name())
+                .or(() -> of(accountId));
     }
 
     private Optional<String> resolve(String loggedName) {
