@@ -9,7 +9,7 @@ import { openBrowser } from './browser.mjs';
 import { createUser } from './forms/user.mjs';
 import { recordCalls } from './tour/calls.mjs';
 import { connectDemo } from './tour/demo.mjs';
-import { FORMS } from './tour/forms.mjs';
+import { FORMS, providerForms } from './tour/forms.mjs';
 import { button, cards, roles } from './tour/screens.mjs';
 
 const [link, shots] = process.argv.slice(2);
@@ -28,7 +28,10 @@ const page = await context.newPage();
 const user = createUser(page, url, {});
 await recordCalls(page);
 
+/** Opens the plain address first, and then pastes the link into the same tab. */
 async function arrival() {
+  await page.goto(url);
+  await page.getByTestId('way-in').waitFor();
   await page.goto(link);
   await page.waitForURL(/#tour$/);
   await page.getByTestId('role').waitFor();
@@ -41,7 +44,7 @@ async function scenes() {
 }
 
 try {
-  for (const story of [...(shots ? [scenes] : []), arrival, ...FORMS, cards, button, roles]) {
+  for (const story of [...(shots ? [scenes] : []), arrival, ...FORMS, cards, button, roles, providerForms]) {
     const known = user.faults.length;
     try {
       await story(user, shots);

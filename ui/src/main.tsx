@@ -1,7 +1,7 @@
 import { createRoot } from 'react-dom/client';
 import { App } from './App';
 import { startTranslations } from './i18n';
-import { takeKeyFromAddress } from './services/account/session';
+import { keyFromFragment, takeKeyFromAddress } from './services/account/session';
 import { takeSignInFromAddress } from './services/account/signInLinks';
 import { shareSession } from './services/account/tabs';
 import { landOnTour } from './services/demo/landing';
@@ -14,6 +14,10 @@ const isKeyLink = takeKeyFromAddress();
 if (isKeyLink) forgetDemoRoles();
 takeSignInFromAddress();
 window.addEventListener('hashchange', takeSignInFromAddress);
+window.addEventListener('hashchange', () => {
+  // A link that is pasted into an open tab loads no page by itself.
+  if (keyFromFragment(window.location.hash)) window.location.reload();
+});
 await startTranslations();
 const exchange = createExchange(exchangeUrl(window.location));
 shareSession(exchange.session);

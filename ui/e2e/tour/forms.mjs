@@ -56,9 +56,38 @@ async function lease(user) {
 
 async function leaseBid(user) {
   await user.go('machines/book');
-  // A bid's price is the customer's own, and has no default.
-  await user.send(/^(Bid, and hold|Place bid)/, { 'Price each, per hour (USD)': '1.40' });
-  await user.row('1.40', user.panel('Your orders')).waitFor();
+  await user.send(/^Bid, and hold/);
+  await user.row('H100', user.panel('Your orders')).waitFor();
+}
+
+/** Sends a dialog's form once its page has the prices that its defaults come from. */
+async function sendDialog(user, label, options) {
+  await user.button(label).waitFor();
+  await untilAnswered(user.page);
+  await user.ask(label, {}, options);
+}
+
+const acceptPrice = (user) => sendDialog(user, 'Accept a higher price');
+
+const unitBid = (user) => sendDialog(user, 'Bid for units');
+
+async function swaps(user) {
+  await user.go('finance/swaps');
+  for (const label of ['Fix my cost', 'Fix my revenue']) await sendDialog(user, label, { reviewed: true });
+}
+
+async function put(user) {
+  await user.go('finance/policies');
+  await sendDialog(user, 'Request a residual-value put', { reviewed: true });
+}
+
+/** The provider's forms. It leaves the page in that role. */
+export async function providerForms(user) {
+  await user.page.getByTestId('role').click();
+  await user.page.getByTestId('role-provider').click();
+  await sendDialog(user, 'Announce maintenance');
+  await user.go('finance/receivables');
+  await sendDialog(user, 'Sell rent', { reviewed: true });
 }
 
 async function brokerOrder(user) {
@@ -67,4 +96,18 @@ async function brokerOrder(user) {
   await user.panel('Orders').getByText(/web-/).first().waitFor();
 }
 
-export const FORMS = [hedge, future, option, payoff, fund, instance, lease, leaseBid, brokerOrder];
+export const FORMS = [
+  hedge,
+  future,
+  option,
+  payoff,
+  fund,
+  unitBid,
+  swaps,
+  put,
+  instance,
+  acceptPrice,
+  lease,
+  leaseBid,
+  brokerOrder,
+];

@@ -8,6 +8,9 @@ type Reason = keyof Messages['refusals'];
 type Limit = keyof Messages['limits'];
 type Name = keyof Messages['errors']['named'];
 
+/** The page's words for these would hide which parameter or service it is, and why. */
+const DETAILED = ['invalid_params', 'service_unavailable'];
+
 /** The error in words, with the limit where one was met; the exchange's own words where this page has none for them. */
 export function useErrorText(): (error: RpcError) => string {
   const { t, i18n } = useTranslation();
@@ -38,8 +41,7 @@ export function useErrorText(): (error: RpcError) => string {
     const known = limitText(error);
     if (known !== null) return known;
     if (i18n.exists(`refusals.${error.reason}`)) return t(`refusals.${error.reason as Reason}`);
-    // The page's words for a bad parameter would hide which one it is, and why.
-    if (error.message === 'invalid_params' && error.detail) return say(error.detail);
+    if (DETAILED.includes(error.message) && error.detail) return say(error.detail);
     if (i18n.exists(`errors.named.${error.message}`)) return t(`errors.named.${error.message as Name}`);
     return say(error.detail || error.message);
   };

@@ -83,6 +83,7 @@ export const en = {
     wayIn: 'How to trade here',
     watching: 'You are only watching.',
     demoKeys: 'A demo prints its keys when it starts. The link with #key= that it prints signs you in by itself.',
+    wrongLink: 'That key was not accepted. Copy the whole link with #key= that this demo printed when it started.',
     openLink: 'To trade, open the link that the demo printed when it started, the one with #key= in it.',
   },
   products: {
@@ -387,6 +388,7 @@ export const en = {
       not_implemented: 'This venue does not offer that yet.',
       not_found: 'There is no such contract.',
       retry: 'The exchange is temporarily unavailable. Try again in a moment.',
+      service_unavailable: 'This service is starting or busy. Try again in a moment.',
       system_maintenance: 'The exchange is temporarily unavailable. Try again in a moment.',
       not_open_order: 'The order is no longer open: it was filled or cancelled.',
       order_not_found: 'The order is no longer open: it was filled or cancelled.',

@@ -84,6 +84,7 @@ export const zh: Messages = {
     wayIn: '如何在此交易',
     watching: '您目前只能观看行情。',
     demoKeys: '演示启动时会打印密钥；打开其中带有 #key= 的链接即可自动登录。',
+    wrongLink: '该密钥未被接受。请完整复制本演示启动时打印的带有 #key= 的链接。',
     openLink: '要交易，请打开演示启动时打印的链接，即带有 #key= 的那一个。',
   },
   products: {
@@ -387,6 +388,7 @@ export const zh: Messages = {
       not_implemented: '该交易所暂不支持此功能。',
       not_found: '没有该合约。',
       retry: '交易所暂时无法受理，请稍后再试。',
+      service_unavailable: '该服务正在启动或繁忙，请稍后再试。',
       system_maintenance: '交易所暂时无法受理，请稍后再试。',
       not_open_order: '该委托已成交或已撤销。',
       order_not_found: '该委托已成交或已撤销。',

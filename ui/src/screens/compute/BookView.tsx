@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { Ask, Badge, Button, Columns, List, Meter, ServerText, Stack, usePolled } from '../../kit';
 import { EntriesButton } from '../journal/EntriesButton';
+import { useIsDemo } from '../../sections/useVisitor';
 import { firstForm, formOf, windowOf, type WindowForm } from './bookForm';
 import type { BookTrade, BookWindow, Depth, LeaseOrder, Level, Side } from './bookTypes';
 import { regionCell } from './inRegion';
@@ -9,10 +10,16 @@ import { CurveChart } from './PriceCharts';
 import type { Info } from './types';
 import { useGrid } from './useGrid';
 
+/** A demo's tomorrow begins within a minute. */
+const DEMO_DAYS_AHEAD = 14;
+
 /** The lease book: one window's depth beside the order form, and then the rest of the market. */
 export function BookView({ now_s, currency }: Info) {
   const { signedIn } = useGrid();
-  const [form, setForm] = useState(() => firstForm(now_s));
+  const [openedS] = useState(now_s);
+  const [chosen, setForm] = useState<WindowForm>();
+  const isDemo = useIsDemo();
+  const form = chosen ?? firstForm(openedS, isDemo ? DEMO_DAYS_AHEAD : 1);
   return (
     <>
       <Columns aside="end">

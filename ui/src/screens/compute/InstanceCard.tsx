@@ -79,6 +79,9 @@ export function InstanceCard({ instance, currency }: Props) {
   );
 }
 
+/** A tenth above the present price, rounded up to a cent. */
+const suggestedMaxPrice = ({ price }: Instance) => Math.ceil(price * 110) / 100;
+
 function Actions({ instance, currency }: Props) {
   const { i, l, amount, call, allow } = useInstances(currency);
   const { name, state, lease_id } = instance;
@@ -125,7 +128,7 @@ function Actions({ instance, currency }: Props) {
         <Ask
           label={i.acceptPrice}
           description={i.askPrice}
-          fields={[{ name: 'price', label: i.maxPrice, number: 'decimal' }]}
+          fields={[{ name: 'price', label: i.maxPrice, number: 'decimal', defaultValue: suggestedMaxPrice(instance) }]}
           onSubmit={({ price }) => call('accept_price', { lease_id, max_price: Number(price) })}
         />
       )}

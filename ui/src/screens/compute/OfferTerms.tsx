@@ -1,5 +1,6 @@
 import { Ask, Body, Facts, List, Note, Panel, ServerText, usePolled } from '../../kit';
 import { useTranslated } from '../../sections/section';
+import { useDateAfter } from '../shared/useFormDefaults';
 import { inRegion } from './inRegion';
 import { OFFER_TEXTS } from './offerTexts';
 import type { Cluster } from './types';
@@ -44,6 +45,8 @@ interface Listing {
 }
 
 const NODES_SHOWN = 200;
+/** Past the end of a month's lease, whose buyer would have to be credited. */
+const MAINTENANCE_NOTICE_DAYS = 35;
 
 const seconds = (typed: string) => Date.parse(`${typed}Z`) / 1000;
 const dated = (timeS: number) =>
@@ -188,6 +191,7 @@ function ListingDialogs({ clusterId }: { clusterId: number }) {
 
 function AnnounceDialog({ clusterId, currency }: { clusterId: number; currency: string }) {
   const { call, allow } = useGrid();
+  const day = useDateAfter()(MAINTENANCE_NOTICE_DAYS);
   const o = useTranslated(OFFER_TEXTS);
   return (
     <Ask
@@ -195,8 +199,8 @@ function AnnounceDialog({ clusterId, currency }: { clusterId: number; currency: 
       label={o.announce}
       description={o.announceNote}
       fields={[
-        { name: 'from', label: o.from, type: 'datetime-local' },
-        { name: 'until', label: o.until, type: 'datetime-local' },
+        { name: 'from', label: o.from, type: 'datetime-local', defaultValue: `${day}T08:00` },
+        { name: 'until', label: o.until, type: 'datetime-local', defaultValue: `${day}T12:00` },
         { name: 'node', label: o.node, required: false },
         { name: 'credit', label: `${o.maxCredit} (${currency})`, number: 'decimal', defaultValue: 0 },
       ]}

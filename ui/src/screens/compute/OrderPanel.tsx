@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { readDecimal, readWhole } from '../../format/readNumber';
 import { Form, Panel, requestId, Segmented, usePolled, type FieldProps } from '../../kit';
 import { askForKey } from '../header/loginStore';
+import { useIndexPrice } from '../shared/useFormDefaults';
 import { windowOf, type WindowForm } from './bookForm';
 import type { Side } from './bookTypes';
 import { CommissionNote } from './CommissionNote';
@@ -33,7 +34,8 @@ function useSources(model: string, wanted: boolean): Record<string, string> {
 /** Chooses the window, and bids or offers in it. */
 export function OrderPanel({ form, onChange, currency }: OrderPanelProps) {
   const { t, b, money, call, allow, signedIn, mayTrade } = useGrid();
-  const [order, setOrder] = useState({ side: 'buy' as Side, gpus: '8', price: '' });
+  const [typed, setTyped] = useState<{ side: Side; gpus: string; price?: string }>({ side: 'buy', gpus: '8' });
+  const order = { price: String(useIndexPrice(form.model) ?? ''), ...typed };
   const buys = order.side === 'buy';
   const sources = useSources(form.model, signedIn && !buys);
   const window = windowOf(form);
@@ -67,7 +69,7 @@ export function OrderPanel({ form, onChange, currency }: OrderPanelProps) {
     name,
     label,
     value: order[name],
-    onChange: (value) => setOrder({ ...order, [name]: value }),
+    onChange: (value) => setTyped({ ...typed, [name]: value }),
   });
   const box = (name: string, label: string): FieldProps => ({ name, label, type: 'checkbox', required: false });
   const source = { name: 'source', label: b.source, options: { '': b.noSource, ...sources }, wide: true };
@@ -78,7 +80,7 @@ export function OrderPanel({ form, onChange, currency }: OrderPanelProps) {
           <Segmented
             label={b.side}
             value={order.side}
-            onChange={(side) => setOrder({ ...order, side })}
+            onChange={(side) => setTyped({ ...typed, side })}
             options={(['buy', 'sell'] as const).map((value) => ({ value, text: b[value] }))}
           />
         }

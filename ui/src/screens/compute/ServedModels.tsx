@@ -1,6 +1,7 @@
-import { List, usePolled } from '../../kit';
+import { List, ONCE, usePolled } from '../../kit';
 import { useTranslated } from '../../sections/section';
 import { Share } from './Share';
+import type { Job, Lease } from './types';
 import { SLOW_MS, useGrid } from './useGrid';
 
 const TEXTS = {
@@ -12,6 +13,18 @@ interface Service {
   name: string;
   state: string;
   cost: number;
+  replicas?: { job_id: number }[];
+  last_job_id?: number;
+}
+
+/** A service's name, which says so if its machines are simulated. */
+function ServiceName({ service }: { service: Service }) {
+  const { t } = useGrid();
+  const job_id = service.replicas?.[0]?.job_id ?? service.last_job_id;
+  const lease_id = usePolled<{ job: Job }>('private/grid.get_job', job_id ? { job_id } : null, SLOW_MS).value?.job
+    .lease_id;
+  const lease = usePolled<Lease>('private/grid.get_lease', lease_id ? { lease_id } : null, ONCE).value;
+  return lease?.simulated ? `${service.name} (${t.simulated})` : service.name;
 }
 
 /** The account's services, which their owners can share here. It shows only while there is any. */
@@ -29,7 +42,7 @@ export function ServedModels() {
       empty=""
       rowActions={({ name }) => <Share kind="service" id={name} />}
       columns={[
-        { key: 'name', head: texts.name, start: true, cell: ({ name }) => name },
+        { key: 'name', head: texts.name, start: true, cell: (service) => <ServiceName service={service} /> },
         { key: 'cost', head: texts.cost, cell: ({ cost }) => money(cost) },
       ]}
     />

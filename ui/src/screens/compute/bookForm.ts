@@ -28,8 +28,8 @@ export const formOf = (window: BookWindow): WindowForm => ({
   hours: String((window.end_s - window.start_s) / HOUR_S),
 });
 
-/** Tomorrow by the venue's clock. */
-export function firstForm(nowS: number): WindowForm {
-  const start_s = (Math.floor(nowS / (24 * HOUR_S)) + 1) * 24 * HOUR_S;
+/** A whole day, so many days after the venue's today. */
+export function firstForm(nowS: number, daysAhead = 1): WindowForm {
+  const start_s = (Math.floor(nowS / (24 * HOUR_S)) + daysAhead) * 24 * HOUR_S;
   return formOf({ model: 'H100', node_gpus: 8, start_s, end_s: start_s + 24 * HOUR_S });
 }

@@ -13,11 +13,12 @@ export function WayIn() {
   const { t } = useTranslation();
   const live = useLinkState() === 'live';
   const signedOut = useStore(useExchange().session.store, (state) => state.status === 'signedOut');
+  const hasFailed = useStore(useExchange().session.store, (state) => !!state.error);
   const isDemo = useIsDemo();
   if (!isDemo || !live || !signedOut || !onOwnMachine()) return null;
   return (
     <aside className={css.wayIn} aria-label={t('session.wayIn')} data-testid="way-in">
-      <b>{t('session.watching')}</b> {t('session.openLink')}
+      <b>{t('session.watching')}</b> {t(hasFailed ? 'session.wrongLink' : 'session.openLink')}
     </aside>
   );
 }

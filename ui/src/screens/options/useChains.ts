@@ -5,7 +5,7 @@ import type { Instrument } from '../../services/instruments/Instrument';
 import { chainsOf, type Chain } from '../../services/options/chain';
 import { stageOf } from '../../services/venue/venueService';
 
-/** The options of a product or of `any`, asked for anew with each date and phase, since strikes are listed between the two; null until they are there. */
+/** The options of a product or of `any`, fetched again with each date and phase, since strikes are listed between the two; null until they are there. */
 export function useListedOptions(product: string): Instrument[] | null {
   const { options, venue } = useExchange();
   const live = useLinkState() === 'live';

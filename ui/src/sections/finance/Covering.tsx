@@ -1,8 +1,9 @@
 import { usePolled } from '../../kit';
+import { useDateAfter, useIndexPrice } from '../../screens/shared/useFormDefaults';
 import { ClaimsButton } from './Claims';
 import { byId, dealOf, Listing, State } from './parts';
 import type { Word } from './texts';
-import { field, useFinance, useMe } from './useFinance';
+import { DEFAULT_MODEL, field, useFinance, useMe } from './useFinance';
 
 interface Receivable {
   id: number;
@@ -98,15 +99,23 @@ interface Policy {
 
 function RequestPolicy() {
   const { t, api, money, ask, send } = useFinance();
-  const request = async (terms: object, premium: number) => {
+  const request = async (terms: object, typedPremium: string) => {
     const quote = await api.call<Policy['quote']>('private/finance.quote_policy', terms);
+    const premium = typedPremium ? Number(typedPremium) : quote.premium;
     const review = `${t.proceed} ${money(premium)} (${t.modelPrice}: ${money(quote.premium)})`;
     return { review, proceed: () => send('request_policy', { terms, premium }, premium) };
   };
   const { text, whole, amount, decimal, date } = field;
   const bought = useDeliveryField('buyer');
-  const supply = { gpuHours: whole(), penalty: decimal(0.5), cap: decimal(2), premium: amount() };
-  const put = { index: text(), gpus: whole(), strike: amount(), expiry: date, premium: amount() };
+  const offered = { ...amount(), required: false, placeholder: t.modelPrice };
+  const supply = { gpuHours: whole(), penalty: decimal(0.5), cap: decimal(2), premium: offered };
+  const put = {
+    index: text(DEFAULT_MODEL),
+    gpus: whole(8),
+    strike: amount(useIndexPrice(DEFAULT_MODEL)),
+    expiry: date(useDateAfter()(180)),
+    premium: offered,
+  };
   return (
     <>
       {bought &&
@@ -120,11 +129,11 @@ function RequestPolicy() {
                 cap: Number(cap),
               },
             },
-            Number(premium),
+            premium,
           ),
         )}
       {ask('put', put, ({ index, gpus, strike, expiry, premium }) =>
-        request({ put: { index, gpus: Number(gpus), strike: Number(strike), expiry } }, Number(premium)),
+        request({ put: { index, gpus: Number(gpus), strike: Number(strike), expiry } }, premium),
       )}
     </>
   );

@@ -46,6 +46,7 @@ export function Funds() {
   const funds = answer.value ?? [];
   const shown = funds.find(({ symbol }) => symbol === chosen) ?? funds[0];
   if (!shown) return <Loaded answer={answer}>{() => <Empty>{t.noFunds}</Empty>}</Loaded>;
+  const navOf = (symbol: string) => funds.find((fund) => fund.symbol === symbol)?.nav;
   const symbols = funds.map(({ symbol }) => symbol);
   return (
     <>
@@ -63,8 +64,8 @@ export function Funds() {
       <FundPanels fund={shown} currency={currency} />
       {signedIn ? (
         <>
-          <Holdings symbols={symbols} navOf={(symbol) => funds.find((fund) => fund.symbol === symbol)?.nav} />
-          <UnitMarket symbols={symbols} />
+          <Holdings symbols={symbols} navOf={navOf} />
+          <UnitMarket symbols={symbols} navOf={navOf} />
           <UnitLoans symbols={symbols} />
         </>
       ) : (

@@ -1,10 +1,13 @@
 import { usePolled } from '../../kit';
 import type { Lease } from '../../screens/compute/types';
+import { useDateAfter, useIndexPrice } from '../../screens/shared/useFormDefaults';
 import { useVisitor } from '../useVisitor';
 import { ClaimsButton } from './Claims';
 import { byId, dealOf, Listing, State } from './parts';
 import type { Word } from './texts';
-import { field, useFinance, useMe } from './useFinance';
+import { DEFAULT_MODEL, field, useFinance, useMe } from './useFinance';
+
+const HOUR_S = 3600;
 
 interface Contract {
   lease_id: number;
@@ -30,24 +33,31 @@ interface LeaseReceivable {
 function useLeases() {
   const { t, api, format } = useFinance();
   const params = useVisitor().services?.grid ? { count: 100 } : null;
-  const sold = (usePolled<{ leases: Lease[] }>('private/grid.get_sales', params).value?.leases ?? [])
+  const open = (usePolled<{ leases: Lease[] }>('private/grid.get_sales', params).value?.leases ?? [])
     .filter(({ state, tier }) => tier !== 'spot' && (state === 'running' || state === 'reserved'))
-    .map(
-      ({ lease_id, gpus, model, end_s }) =>
-        [lease_id, `${lease_id}: ${gpus} × ${model}, ${format.day(end_s * 1000)}`] as const,
-    );
+    .toSorted((a, b) => a.lease_id - b.lease_id);
+  const sold = open.map(
+    ({ lease_id, gpus, model, end_s }) =>
+      [lease_id, `${lease_id}: ${gpus} × ${model}, ${format.day(end_s * 1000)}`] as const,
+  );
   return {
     /** A choice among the leases that the account has sold, if it has any. */
     lease: sold.length > 0 && { options: Object.fromEntries(sold) },
+    first: open[0],
     signed: (id: string) => api.call<object>('private/grid.get_lease_statement', { lease_id: Number(id) }),
     named: ({ lease_id, model, simulated }: Contract) => `${lease_id}: ${model}${simulated ? ` (${t.simulated})` : ''}`,
   };
 }
 
+/** Half of a lease's remaining rent, which leaves room for the commission and for the hours that pass meanwhile. */
+const suggestedFace = ({ gpus, price, start_s, end_s }: Lease, todayS: number) =>
+  Math.floor((gpus * price * (end_s - Math.max(start_s, todayS))) / HOUR_S / 2);
+
 export function LeaseReceivables() {
   const { t, api, money, ask, send } = useFinance();
   const me = useMe();
-  const { lease, signed, named } = useLeases();
+  const { lease, first, signed, named } = useLeases();
+  const todayS = Date.parse(useDateAfter()(0)) / 1000;
   const sell = async (typed: { lease: string; face: string }) => {
     const face = Number(typed.face);
     const terms = async () => ({ lease: await signed(typed.lease), face });
@@ -63,7 +73,7 @@ export function LeaseReceivables() {
       answer={usePolled<LeaseReceivable[]>('private/finance.get_lease_receivables')}
       rowKey={byId}
       deal={dealOf('receivable')}
-      actions={lease && ask('sellRent', { lease, face: field.amount() }, sell)}
+      actions={lease && ask('sellRent', { lease, face: field.amount(first && suggestedFace(first, todayS)) }, sell)}
       columns={{
         id: byId,
         state: (row) => <State of={row.state} />,
@@ -123,21 +133,26 @@ interface Swap {
   paid: number;
 }
 
-const SWAP_FIELDS = {
-  model: field.text('H100'),
-  fixedPrice: field.decimal(),
-  firstDay: field.date,
-  lastDay: field.date,
-  minHours: field.whole(),
-  maxHours: field.whole(),
-  cap: field.decimal(1),
-};
+/** Opens with thirty days of up to one GPU at the index, from next week on. */
+function useSwapFields() {
+  const dateAfter = useDateAfter();
+  return {
+    model: field.text(DEFAULT_MODEL),
+    fixedPrice: field.decimal(useIndexPrice(DEFAULT_MODEL)),
+    firstDay: field.date(dateAfter(7)),
+    lastDay: field.date(dateAfter(36)),
+    minHours: field.whole(360),
+    maxHours: field.whole(720),
+    cap: field.decimal(1),
+  };
+}
 
 export function Swaps() {
   const { t, format, money, ask, send } = useFinance();
   const me = useMe();
+  const fields = useSwapFields();
   const request = (word: Word, side: Swap['terms']['side']) =>
-    ask(word, SWAP_FIELDS, (typed) => {
+    ask(word, fields, (typed) => {
       const terms = {
         model: typed.model,
         side,

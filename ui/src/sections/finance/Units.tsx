@@ -1,8 +1,13 @@
+import { useState } from 'react';
 import { Columns, usePolled } from '../../kit';
 import { byId, dealOf, Listing } from './parts';
 import { field, shareOf, useFinance, useMe } from './useFinance';
 
 const PRICE_DECIMALS = 4;
+
+type NavOf = (symbol: string) => number | undefined;
+
+const rounded = (price?: number) => price && Number(price.toFixed(PRICE_DECIMALS));
 
 interface Holding {
   symbol: string;
@@ -28,14 +33,14 @@ export function useRowsOf<Row extends { symbol: string }>(method: string, symbol
 }
 
 /** The account's units of these funds, or without `navOf` of these classes of pools. */
-export function Holdings({ symbols, navOf }: { symbols: string[]; navOf?: (symbol: string) => number | undefined }) {
+export function Holdings({ symbols, navOf }: { symbols: string[]; navOf?: NavOf }) {
   const { t, format, money, ask, send } = useFinance();
   const actions = ({ symbol, units: held, redeeming }: Holding) => {
     const units = field.whole(held - redeeming);
     const redeem = (typed: { units: string }) => send('redeem_units', { symbol, units: Number(typed.units) });
     const offer = (typed: { units: string; price: string }) =>
       send('offer_units', { symbol, units: Number(typed.units), price: Number(typed.price) });
-    const terms = { units, rate: field.decimal() };
+    const terms = { units, rate: field.decimal(5) };
     const lend = async (typed: { units: string; rate: string; unitPremium?: string }) => {
       // The venue's rejection would give the limit as a fraction.
       if (shareOf(typed.rate) > 1) throw new Error(t.rateTooHigh);
@@ -50,7 +55,7 @@ export function Holdings({ symbols, navOf }: { symbols: string[]; navOf?: (symbo
       held > redeeming && (
         <>
           {navOf && ask('redeem', { units }, redeem, { description: t.dealing })}
-          {ask('sell', { units, price: field.decimal() }, offer)}
+          {ask('sell', { units, price: field.decimal(rounded(navOf?.(symbol))) }, offer)}
           {navOf
             ? ask('lendUnits', terms, lend, { description: t.aboutRecall })
             : ask('lendUnits', { ...terms, unitPremium: field.decimal(0) }, lend, { description: t.aboutPremium })}
@@ -79,8 +84,8 @@ export function Holdings({ symbols, navOf }: { symbols: string[]; navOf?: (symbo
   );
 }
 
-/** Everybody's offers and bids for these units. */
-export function UnitMarket({ symbols }: { symbols: string[] }) {
+/** Everybody's offers and bids for these units. A bid opens at the unit's value, or without `navOf` at its best offer. */
+export function UnitMarket({ symbols, navOf }: { symbols: string[]; navOf?: NavOf }) {
   const { format, ask, send } = useFinance();
   const me = useMe();
   const columns = {
@@ -88,9 +93,21 @@ export function UnitMarket({ symbols }: { symbols: string[] }) {
     units: (row: Order) => format.lots(row.units),
     price: (row: Order) => format.decimal(row.price, PRICE_DECIMALS),
   };
+  const offers = useRowsOf<Order>('get_offers', symbols);
+  const [draft, setDraft] = useState<{ symbol?: string; price?: string }>({});
+  const symbol = draft.symbol ?? symbols[0] ?? '';
+  const bestOffer = offers.value?.filter((offer) => offer.symbol === symbol).sort((a, b) => a.price - b.price)[0];
   const bid = ask(
     'placeBid',
-    { symbol: field.choice(symbols), units: field.whole(), price: field.decimal() },
+    {
+      symbol: { ...field.choice(symbols), value: symbol, onChange: (chosen) => setDraft({ ...draft, symbol: chosen }) },
+      units: field.whole(10),
+      price: {
+        ...field.decimal(),
+        value: draft.price ?? rounded(navOf?.(symbol)) ?? bestOffer?.price ?? '',
+        onChange: (price) => setDraft({ ...draft, price }),
+      },
+    },
     (typed) => {
       const [units, price] = [Number(typed.units), Number(typed.price)];
       return send('bid_units', { symbol: typed.symbol, units, price }, units * price);
@@ -101,7 +118,7 @@ export function UnitMarket({ symbols }: { symbols: string[] }) {
       <Listing<Order>
         title="offers"
         empty="noOffers"
-        answer={useRowsOf('get_offers', symbols)}
+        answer={offers}
         rowKey={byId}
         deal={dealOf('offer')}
         columns={columns}

@@ -16,13 +16,16 @@ interface Info {
 
 type Input = Omit<FieldProps, 'name' | 'label'>;
 
+/** The GPU model that forms open with. */
+export const DEFAULT_MODEL = 'H100';
+
 /** The kinds of field. Each takes its default. */
 export const field = {
   text: (defaultValue = ''): Input => ({ defaultValue }),
   whole: (defaultValue?: number): Input => ({ number: 'whole', defaultValue }),
   amount: (defaultValue?: number): Input => ({ number: 'amount', defaultValue }),
   decimal: (defaultValue?: number): Input => ({ number: 'decimal', defaultValue }),
-  date: { type: 'date' } satisfies Input,
+  date: (defaultValue: string): Input => ({ type: 'date', defaultValue }),
   choice: (names: string[]): Input => ({ options: Object.fromEntries(names.map((name) => [name, name])) }),
 };
 

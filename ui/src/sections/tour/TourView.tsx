@@ -93,7 +93,7 @@ function Scenes({ runs }: { runs: SceneRun[] }) {
         ))}
       </div>
       {fault}
-      {shown ? (
+      {shown && shown.state !== 'ready' ? (
         <div className={css.run} data-state={shown.state}>
           <SceneSteps run={shown} />
           {shown.problem && <Failure text={shown.problem} />}

@@ -1,5 +1,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { Exchange } from '../exchange';
+import { RpcError } from '../rpc/RpcError';
 
 /** The demo's roles in the order of the menu, each with the address of its screen. */
 export const ROLE_SCREENS = {
@@ -73,8 +74,8 @@ export async function startScene({ api, session }: Exchange, scene: string): Pro
   const response = await fetch(`/api/v2/${method}?scene=${encodeURIComponent(scene)}`, {
     headers: { Authorization: `Basic ${btoa(`${trader.client_id}:${trader.client_secret}`)}` },
   });
-  const { error } = (await response.json()) as { error?: { message: string } };
-  if (error) throw new Error(error.message);
+  const { error } = (await response.json()) as { error?: { code: number; message: string; data?: unknown } };
+  if (error) throw new RpcError(error.code, error.message, error.data);
 }
 
 /** Keeps the roles and the chosen role's signing key in step with the session. */

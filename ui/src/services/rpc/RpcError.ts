@@ -3,7 +3,7 @@ import { isWire, num, str, type Wire } from '../wire';
 
 export { NOT_CONNECTED, TIMED_OUT, TOO_MANY_REQUESTS } from 'calx-exchange';
 
-const BUSY = ['timed_out', 'too_many_requests', 'matching_engine_queue_full', 'retry'];
+const BUSY = ['timed_out', 'too_many_requests', 'matching_engine_queue_full', 'retry', 'service_unavailable'];
 const UNANSWERED = ['timed_out', 'internal_server_error'];
 
 /** A refusal by the exchange, kept word for word, or a failure to reach it. */
