@@ -119,6 +119,7 @@ run_exchange() {
       tuning=$venue_options
       ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tuning="$tuning -XX:+UseTransparentHugePages"
       ;;
+    demo) tuning=$venue_options ;;
     *) tuning= ;;
   esac
   # The heap that calx init has written. If this guess is wrong, or needs another collector, the command starts again with the right one.

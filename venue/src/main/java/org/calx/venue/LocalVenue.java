@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
@@ -85,6 +86,17 @@ public final class LocalVenue implements AutoCloseable {
         processes.detachFromTerminal();
         beforeNodesStop = work;
         return this;
+    }
+
+    /** Keeps the processes with these names out of {@link #start}, until {@link #startDeferred}. */
+    public LocalVenue deferring(Set<String> processNames) {
+        processes.defer(processNames);
+        return this;
+    }
+
+    /** Lets the deferred processes start, without waiting for them. Any thread may call it. */
+    public void startDeferred() {
+        processes.defer(Set.of());
     }
 
     /** Leaves out the gateways, so that only operators reach the venue. */

@@ -57,6 +57,7 @@ public final class RunningVenue implements AutoCloseable {
     private final GatewayTurns turns = new GatewayTurns(process -> AdminClient.isReady(process.admin()));
     private final CountDownLatch stopped = new CountDownLatch(1);
     private Predicate<VenueProcess> selection = _ -> false;
+    private volatile Set<String> deferred = Set.of();
     private final Set<String> ready = new HashSet<>();
     private final Set<String> failedServices = new HashSet<>();
     private Optional<MoveRecord> pause = Optional.empty();
@@ -203,6 +204,11 @@ public final class RunningVenue implements AutoCloseable {
         return await(String.join(", ", unready().toList()), this::isReady);
     }
 
+    /** Sets the names of the processes that do not run yet. Any thread may call it. */
+    void defer(Set<String> names) {
+        deferred = Set.copyOf(names);
+    }
+
     /** Until all have started, any process that exits or stays unready fails the start. */
     void failAtFirstExit() {
         isStrict = true;
@@ -326,6 +332,7 @@ public final class RunningVenue implements AutoCloseable {
                 .filter(process -> fence.isEmpty() || servesLog(process))
                 .filter(process -> localNodes.contains(process.node()))
                 .filter(selection)
+                .filter(process -> !deferred.contains(process.name()))
                 .filter(process -> pause.isEmpty() || process.kind() != Deployment.Admin.SERVICE)
                 .toList();
     }

@@ -5,15 +5,13 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.calx.api.client.CommandOutcome;
+import java.util.stream.LongStream;
 import org.calx.api.client.ExchangeClient;
+import org.calx.lab.internal.clock.ClockSetter;
 import org.calx.lab.internal.tour.Stage;
-import org.calx.model.Currency;
 import org.calx.model.MarketPhase;
-import org.calx.model.RejectReason;
 import org.calx.operations.day.DaySteps;
 import org.calx.operations.day.VenueTime;
 import org.calx.view.MarketView;
@@ -24,6 +22,8 @@ import org.calx.view.VenueMirror;
  * while a market is halted, or somebody has asked for a pause, the clock stands. It never goes back while the demo runs.
  *
  * <p>A date ends when all is settled for it, however long that takes: until then it is the end of its day, and the clock stands.
+ *
+ * <p>Skips and scenes move a stopped clock in steps, because on a busy machine a running one would pass the hours that they wait for.
  */
 final class DemoClock {
     private static final long VENUE_DAY_NS = Duration.ofDays(1).toNanos();
@@ -34,31 +34,27 @@ final class DemoClock {
     private static final long FIXED_BY_NS = Duration.ofHours(21).toNanos();
 
     /** Real length of a day while a scene of the tour waits for time to pass. */
-    private static final long SCENE_DAY_NS = Duration.ofSeconds(10).toNanos();
+    private static final long SCENE_DAY_NS = Duration.ofSeconds(5).toNanos();
 
-    /** Real length of a day while a scene waits for an auction. At a faster pace, a busy machine would miss the hours after it. */
-    private static final long AUCTION_DAY_NS = Duration.ofSeconds(30).toNanos();
+    /** Real length of a day while a scene waits for the end of an auction. */
+    private static final long AUCTION_DAY_NS = Duration.ofSeconds(10).toNanos();
 
-    /** A scene waits for no auction this close to the settlement window. */
-    private static final long LAST_AUCTION_NS = Duration.ofHours(4).toNanos();
+    /** The real time that one step of a skip or a scene stands for. */
+    private static final long STEP_NS = Duration.ofMillis(500).toNanos();
 
     private static final long MAX_SCENE_NS = Duration.ofMinutes(10).toNanos();
     private static final long EVE_NS = Duration.ofSeconds(1).toNanos();
     private static final long LAST_DAY_NS = DemoConfig.MIN_DAY_NS;
 
-    private final ExchangeClient operator;
     private final VenueMirror venue;
     private final DemoPace pace;
     private final VenueTime time;
     private final DaySteps steps;
     private final Predicate<LocalDate> hasBegun;
-    private CompletableFuture<CommandOutcome> setting = CompletableFuture.completedFuture(null);
+    private final ClockSetter setter;
     private LocalDate date;
     private LocalDate skipsTo;
-    private long venueBaseNs;
-    private long logBaseNs;
-    private long dayNs;
-    private boolean stands;
+    private long steppedNanoTime;
     private boolean isWaiting;
     private boolean hasRun;
     private BooleanSupplier isIndexed = () -> true;
@@ -66,13 +62,23 @@ final class DemoClock {
     private boolean isOnEve;
     private boolean skipsUntilExpired;
 
-    /** @param hasBegun the clock stands at the start of the demo and of each date until this holds */
-    DemoClock(ExchangeClient operator, VenueMirror venue, DemoPace pace, Predicate<LocalDate> hasBegun) {
+    /**
+     * Creates a clock that has not been set.
+     *
+     * @param isHosted whether it belongs to a whole venue, and not to a bare exchange
+     * @param hasBegun the clock stands at the start of the demo and of each date until this holds
+     */
+    DemoClock(
+            ExchangeClient operator,
+            VenueMirror venue,
+            DemoPace pace,
+            boolean isHosted,
+            Predicate<LocalDate> hasBegun) {
         this.hasBegun = hasBegun;
-        this.operator = operator;
         this.venue = venue;
         this.pace = pace;
         time = new VenueTime(venue);
+        setter = new ClockSetter(operator, time, isHosted);
         steps = new DaySteps(venue);
     }
 
@@ -100,73 +106,82 @@ final class DemoClock {
 
     /** Venue time, no later than the end of {@link #date}. */
     Instant now(long nanoTime) {
-        return VenueTime.instant(Math.min(venueNs(nanoTime), endNs(date) - 1));
-    }
-
-    private long venueNs(long nanoTime) {
-        long elapsedNs = stands ? 0 : time.logNs(nanoTime) - logBaseNs;
-        long divisor = gcd(VENUE_DAY_NS, dayNs);
-        long denominator = dayNs / divisor;
-        long numerator = VENUE_DAY_NS / divisor;
-        return venueBaseNs + elapsedNs / denominator * numerator + elapsedNs % denominator * numerator / denominator;
+        return VenueTime.instant(Math.min(setter.venueNs(nanoTime), endNs(date) - 1));
     }
 
     /** Sets the clock when it must be. @return whether the venue has it as it should be, so that the day may go on */
     boolean isSet(long nanoTime) {
-        if (!setting.isDone()) {
+        if (!setter.isIdle(nanoTime)) {
             return false;
         }
-        boolean isHeld = pace.isPaused() && pace.stage().need() == Stage.Need.NOTHING
-                || markets().stream().anyMatch(market -> market.phase() == MarketPhase.HALTED);
         if (date == null) {
-            date = markets().stream()
-                    .map(market -> LocalDate.ofEpochDay(market.businessDay()))
-                    .max(LocalDate::compareTo)
-                    .orElseThrow();
-            isWaiting = !hasBegun.test(date);
-            isOnEve = venue.listings().instruments().isEmpty() && !isIndexed.getAsBoolean();
-            set(
-                    isOnEve ? startNs(date) - EVE_NS : beginNs(time.logNs(nanoTime)),
-                    isHeld || isWaiting,
-                    wantedDayNs(startNs(date)),
-                    nanoTime);
-            return setting.isDone();
-        }
-        if (isOnEve && isIndexed.getAsBoolean()) {
+            begin(nanoTime);
+        } else if (isOnEve && isIndexed.getAsBoolean()) {
             isOnEve = false;
-            set(startNs(date), true, dayNs, nanoTime);
-            return setting.isDone();
+            setter.set(startNs(date), ClockSetter.STOPPED, nanoTime);
+        } else {
+            followPace(nanoTime);
         }
-        long nowNs = venueNs(nanoTime);
-        boolean isOver = nowNs >= endNs(date);
+        return setter.isIdle(nanoTime);
+    }
+
+    private void begin(long nanoTime) {
+        date = markets().stream()
+                .map(market -> LocalDate.ofEpochDay(market.businessDay()))
+                .max(LocalDate::compareTo)
+                .orElseThrow();
+        isWaiting = true;
+        isOnEve = venue.listings().instruments().isEmpty() && !isIndexed.getAsBoolean();
+        steppedNanoTime = nanoTime;
+        setter.set(isOnEve ? startNs(date) - EVE_NS : beginNs(time.logNs(nanoTime)), ClockSetter.STOPPED, nanoTime);
+    }
+
+    private void followPace(long nanoTime) {
+        boolean hasScene = pace.stage().need() != Stage.Need.NOTHING;
         isWaiting = isWaiting && !hasBegun.test(date);
-        isHeld |= isWaiting;
         hasRun |= !isWaiting;
-        if (isOver && !isHeld && isSettled()) {
+        boolean isHeld = isWaiting
+                || pace.isPaused() && !hasScene
+                || markets().stream().anyMatch(market -> market.phase() == MarketPhase.HALTED);
+        long nowNs = setter.venueNs(nanoTime);
+        boolean isNewDate = nowNs >= endNs(date) && !isHeld && isSettled();
+        if (isNewDate) {
             date = DemoCalendar.MARKET.next(date);
-            nowNs = Math.max(startNs(date), nowNs);
             isWaiting = !hasBegun.test(date);
-            set(nowNs, isWaiting, wantedDayNs(nowNs), nanoTime);
-            return setting.isDone();
+            nowNs = Math.max(nowNs, startNs(date));
         }
-        long wantedDayNs = wantedDayNs(nowNs);
-        boolean shouldStand = isHeld
-                || isOver
-                || wantedDayNs != SKIPPED_DAY_NS && nowNs >= startNs(date) + FIXED_BY_NS && !isFixed.test(date);
-        if (wasDisplaced() || shouldStand != stands || !stands && wantedDayNs != dayNs) {
-            set(nowNs, shouldStand, wantedDayNs, nanoTime);
+        long dayNs = wantedDayNs(nowNs);
+        boolean mustWait = isHeld
+                || isWaiting
+                || nowNs >= endNs(date)
+                || dayNs != SKIPPED_DAY_NS && nowNs >= startNs(date) + FIXED_BY_NS && !isFixed.test(date);
+        boolean isStepped = (hasScene || pace.isSkipping()) && dayNs != VENUE_DAY_NS;
+        long runningDayNs = mustWait || isStepped ? ClockSetter.STOPPED : dayNs;
+        if (isNewDate || runningDayNs != setter.dayNs()) {
+            setter.set(isNewDate ? startNs(date) : 0, runningDayNs, nanoTime);
+        } else if (isStepped && !mustWait) {
+            step(nowNs, dayNs, nanoTime);
         }
-        return setting.isDone();
     }
 
-    /** Whether the last setting was lost because another program had just used the operator's sender. */
-    private boolean wasDisplaced() {
-        return setting.join().reason() == RejectReason.STALE_EPOCH;
+    /** Moves the stopped clock on when a step is due. No step passes a time at which the day may have to wait. */
+    private void step(long nowNs, long dayNs, long nanoTime) {
+        long rate = VENUE_DAY_NS / dayNs;
+        long nextNs = LongStream.of(openingNs(date), settlementNs(date), startNs(date) + FIXED_BY_NS, endNs(date))
+                .filter(stopNs -> stopNs > nowNs)
+                .reduce(nowNs + STEP_NS * rate, Math::min);
+        if (nanoTime - steppedNanoTime >= (nextNs - nowNs) / rate) {
+            steppedNanoTime = nanoTime;
+            setter.set(nextNs, ClockSetter.STOPPED, nanoTime);
+        }
     }
 
-    /** Lets the venue's clock go on at the pace of real time, as in any rehearsal. */
-    CompletableFuture<CommandOutcome> slowToRealTime(long nanoTime) {
-        return operator.setVenueClock(venueNs(nanoTime), time.logNs(nanoTime), 1, 1);
+    /** Lets the venue's clock go on at the pace of real time, as in any rehearsal. Call it until it returns true. */
+    boolean slowToRealTime(long nanoTime) {
+        if (setter.isIdle(nanoTime) && setter.dayNs() != VENUE_DAY_NS) {
+            setter.set(0, VENUE_DAY_NS, nanoTime);
+        }
+        return setter.isIdle(nanoTime) && setter.dayNs() == VENUE_DAY_NS;
     }
 
     /** How long a day is to last: as people have asked, or hardly any time until the settlement window of a month's last date. */
@@ -174,7 +189,7 @@ final class DemoClock {
         Stage.Need need = pace.stage().need();
         if (need != Stage.Need.NOTHING) {
             long sceneDayNs = need == Stage.Need.OPEN_MARKET ? dayNsForTrading(nowNs) : SCENE_DAY_NS;
-            pace.stage().reportHeldOpen(sceneDayNs == VENUE_DAY_NS && dayNs == VENUE_DAY_NS);
+            pace.stage().reportHeldOpen(sceneDayNs == VENUE_DAY_NS && setter.dayNs() == VENUE_DAY_NS && isOpen());
             return sceneDayNs;
         }
         if (!pace.isSkipping()) {
@@ -197,17 +212,22 @@ final class DemoClock {
 
     /** Returns the day length that brings a scene to continuous trading, and real time once it is there. */
     private long dayNsForTrading(long nowNs) {
-        long leftNs = settlementNs(date) - nowNs;
-        if (leftNs < MAX_SCENE_NS) {
+        if (settlementNs(date) - nowNs < MAX_SCENE_NS) {
             return SCENE_DAY_NS;
         }
-        boolean isOpen = markets().stream()
-                .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
+        if (!isOpen()) {
+            boolean isAboutToOpen = nowNs >= openingNs(date)
+                    && markets().stream().anyMatch(market -> market.phase() == MarketPhase.AUCTION);
+            return isAboutToOpen ? VENUE_DAY_NS : SCENE_DAY_NS;
+        }
         boolean hasAuction = venue.listings().live().stream()
-                .anyMatch(listed -> listed.isCall()
-                        && listed.product.spec.currency() == Currency.USD
-                        && listed.product.spec.marketId() == DemoProduct.COMPUTE_MARKET);
-        return !isOpen || hasAuction && leftNs > LAST_AUCTION_NS ? AUCTION_DAY_NS : VENUE_DAY_NS;
+                .anyMatch(listed -> listed.isCall() && pace.stage().trades(listed.spec.symbol()));
+        return hasAuction ? AUCTION_DAY_NS : VENUE_DAY_NS;
+    }
+
+    private boolean isOpen() {
+        return markets().stream()
+                .allMatch(market -> market.phase() == MarketPhase.OPEN && market.businessDay() == date.toEpochDay());
     }
 
     /** Whether trading has resumed after the expiry. A month that is held for a week needs an operator. */
@@ -220,11 +240,15 @@ final class DemoClock {
                                         month.isWholeMonth() && month.spec.lastTradingDay() == skipsTo.toEpochDay());
     }
 
+    private static long openingNs(LocalDate date) {
+        return startNs(date) + VENUE_DAY_NS / 100 * DemoCalendar.OPEN_PERCENT;
+    }
+
     static long settlementNs(LocalDate date) {
         return startNs(date) + VENUE_DAY_NS / 100 * DemoCalendar.SETTLEMENT_PERCENT;
     }
 
-    /** Where a demo goes on that was not running: a venue's clock that stands is right, else the present phase begins anew. */
+    /** Where a demo goes on that was not running: a venue's clock that stands is right, else the present phase begins again. */
     private long beginNs(long logNs) {
         long nowNs = venue.venue().venueTimeNs(logNs);
         boolean stood = venue.venue().venueTimeNs(logNs + VENUE_DAY_NS) == nowNs;
@@ -256,19 +280,6 @@ final class DemoClock {
         return venue.listings().markets().stream()
                 .filter(market -> DemoCalendar.has(market))
                 .toList();
-    }
-
-    private void set(long venueNs, boolean standing, long newDayNs, long nanoTime) {
-        venueBaseNs = venueNs;
-        logBaseNs = time.logNs(nanoTime);
-        stands = standing;
-        dayNs = newDayNs;
-        long divisor = gcd(VENUE_DAY_NS, dayNs);
-        setting = operator.setVenueClock(venueBaseNs, logBaseNs, stands ? 0 : VENUE_DAY_NS / divisor, dayNs / divisor);
-    }
-
-    private static long gcd(long first, long second) {
-        return second == 0 ? first : gcd(second, first % second);
     }
 
     private static long startNs(LocalDate date) {

@@ -15,6 +15,7 @@ import org.calx.index.ReferencePrices;
 import org.calx.lab.LabException;
 import org.calx.lab.internal.DemoHost;
 import org.calx.lab.internal.market.MarketScenes;
+import org.calx.lab.internal.tour.Stage;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Decision;
 import org.calx.maker.DecisionLog;
@@ -56,6 +57,7 @@ public final class DemoMarket implements AutoCloseable {
     private final DemoConfig config;
     private final VenueConductor conductor;
     private final SplittableRandom turns;
+    private final Stage stage;
     private Pacer pacer;
     private volatile boolean stopped;
 
@@ -181,6 +183,7 @@ public final class DemoMarket implements AutoCloseable {
         this.host = host;
         this.prices = prices;
         this.config = config;
+        stage = pace.stage();
         operator = connector.connect(DemoRoster.OPERATOR_SENDER, roster.keys().operator());
         operator.addReader(venue);
         operator.addReader(statistics);
@@ -296,7 +299,7 @@ public final class DemoMarket implements AutoCloseable {
                 pacer = new Pacer(config.commandsPerSecond(), nowNs);
             }
             while (pacer.takeTurn(nowNs)) {
-                nextBot().act();
+                takeTurn();
                 work++;
             }
             work += makeOptions(nowNs);
@@ -331,14 +334,16 @@ public final class DemoMarket implements AutoCloseable {
         return senders.stream().allMatch(client -> client.lastEventSequence() <= operator.lastEventSequence());
     }
 
-    private Bot nextBot() {
+    private void takeTurn() {
         int ticket = turns.nextInt(100);
         int bot = 0;
         while (ticket >= TURN_PERCENT[bot]) {
             ticket -= TURN_PERCENT[bot];
             bot++;
         }
-        return bots.get(bot);
+        if (!stage.areTakersPaused() || !DemoRoster.TAKERS.contains(DemoRoster.BOTS.get(bot))) {
+            bots.get(bot).act();
+        }
     }
 
     /** Whether every program's account exists and the first day has begun. */

@@ -58,11 +58,14 @@ public record DemoRoster(
 
     static final DemoParticipant OPTIONS = bot(110, "maker-options", 50_000_000);
 
-    /** Nobody's yet: for whoever runs a market maker of his own beside the demo. */
+    /** Reserved for a user's own market maker. */
     static final DemoParticipant VISITOR = bot(111, "maker-visitor", 50_000_000);
 
     /** Those that take turns. */
     static final List<DemoParticipant> BOTS = List.of(NORTH, SOUTH, EAST, WEST, FAR, CLOUD, LAB, FUND, DESK);
+
+    /** Those that trade against the quotes. */
+    static final List<DemoParticipant> TAKERS = List.of(CLOUD, LAB, FUND, DESK);
 
     /** All programs: those and the maker of options, which has a pace of its own. */
     static final List<DemoParticipant> PROGRAMS =

@@ -3,11 +3,9 @@ package org.calx.lab.demo;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
 import org.calx.lab.internal.DemoHost;
 import org.calx.model.MarketPhase;
@@ -72,7 +70,6 @@ final class VenueConductor implements DayListener {
     private LocalDate noticedDate;
     private boolean isHalted;
     private boolean hasLeftClock;
-    private CompletableFuture<CommandOutcome> slowing;
 
     /**
      * A conductor that has ordered nothing yet.
@@ -106,7 +103,7 @@ final class VenueConductor implements DayListener {
         this.startDate = startDate;
         steps = new StepRunner(statistics);
         turns = host == null ? null : new SharedOperator(operator, host);
-        clock = new DemoClock(operator, venue, pace, date -> programs == null || programs.hasBegun(date));
+        clock = new DemoClock(operator, venue, pace, host != null, date -> programs == null || programs.hasBegun(date));
         if (host == null) {
             appendOpening();
         } else {
@@ -254,13 +251,7 @@ final class VenueConductor implements DayListener {
         if (programs == null || !isSetUp() || hasLeftClock) {
             return true;
         }
-        if (slowing != null && slowing.isDone() && slowing.join().reason() != RejectReason.STALE_EPOCH) {
-            return true;
-        }
-        if ((slowing == null || slowing.isDone()) && turns.take()) {
-            slowing = clock.slowToRealTime(nowNs);
-        }
-        return false;
+        return turns.take() && clock.slowToRealTime(nowNs);
     }
 
     private void tellHalts() {

@@ -77,6 +77,25 @@ final class VenueSetup {
         steps.then("set the service's key", this::setServiceKey, SERVICE_KEY_MISSING);
         steps.then("set auctions, matching and margin methods", batch -> setFurtherRules(batch, dayNs));
         appendMembers(steps);
+        if (venue.listings().instruments().isEmpty()) {
+            steps.then("fill the default fund", this::fillDefaultFund);
+        }
+    }
+
+    /** Two makers each contribute as much again as they trade with, so that the fund covers the two largest accounts. */
+    private void fillDefaultFund(StepRunner.Batch batch) {
+        for (DemoParticipant member : List.of(DemoRoster.NORTH, DemoRoster.SOUTH)) {
+            int accountId = member.accountId();
+            for (Currency currency : Currency.values()) {
+                long micros = member.depositMicros(currency);
+                if (micros > 0 && venue.accounts().get(accountId).fundPartMicros(currency) == 0) {
+                    batch.add("deposit of " + member.name(), operator.deposit(accountId, currency, micros));
+                    batch.add(
+                            "contribution of " + member.name(),
+                            operator.setFundContribution(accountId, currency, micros));
+                }
+            }
+        }
     }
 
     private void appendMembers(StepRunner steps) {

@@ -65,7 +65,7 @@ public record FinanceDemo() implements DemoService {
     @Override
     public AutoCloseable startParticipants(Context context, Tour tour) {
         SimulatedCredit credit = new SimulatedCredit(context);
-        credit.start();
+        credit.start(tour);
         tour.addFigure("finance", credit::financedAmount);
         return credit;
     }

@@ -38,6 +38,7 @@ import org.calx.lab.internal.compute.Routine;
 import org.calx.lab.internal.compute.SalesDesk;
 import org.calx.lab.internal.compute.SimulatedProvider;
 import org.calx.lab.internal.compute.Site;
+import org.calx.lab.internal.tour.Tour;
 import org.calx.lab.run.DemoService.Context;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
@@ -55,8 +56,6 @@ final class SimulatedCredit implements AutoCloseable {
     private static final long ALLOWANCE = 10_000_000;
     private static final BigDecimal SEED = new BigDecimal("30000");
     private static final long USUAL_DAY_MS = TimeUnit.NANOSECONDS.toMillis(DemoConfig.DEFAULT.dayNs());
-    private static final long FIRST_DAY_MS = 10_000;
-    private static final int MAX_HURRIED_TICKS = 9;
     private static final BigDecimal COMMITMENT = new BigDecimal("80000");
     private static final BigDecimal SENIOR_SHARE = new BigDecimal("0.8");
     private static final BigDecimal SENIOR_UNITS = COMMITMENT.multiply(SENIOR_SHARE);
@@ -69,9 +68,7 @@ final class SimulatedCredit implements AutoCloseable {
     private final Routine routine = new Routine("calx-finance-demo");
     private boolean isAllowed;
     private boolean isSeeded;
-    private boolean hasUnits;
     private boolean hasHurried;
-    private int hurriedTicks;
 
     SimulatedCredit(Context context) {
         Map<String, String> secrets = context.secrets();
@@ -82,10 +79,10 @@ final class SimulatedCredit implements AutoCloseable {
     }
 
     /** Each task adds what is missing at the venue, so the same ones start, resume and refill the market. */
-    void start() {
+    void start(Tour tour) {
         routine.every(1, this::allowOnce);
         routine.every(UPKEEP_TICKS, this::seedFunds);
-        routine.every(1, this::hurryToFirstUnits);
+        routine.every(1, () -> hurryToFirstUnits(tour));
         routine.every(LOAN_TICKS, () -> IndexPrices.read(borrower).ifPresent(provider::follow));
         routine.every(LOAN_TICKS, provider::tick);
         routine.every(UPKEEP_TICKS, this::requestLoans);
@@ -164,23 +161,26 @@ final class SimulatedCredit implements AutoCloseable {
     }
 
     /** Units are issued at a settlement. So that visitors find some, a demo at the usual pace runs faster until the first. */
-    private void hurryToFirstUnits() {
-        if (hasUnits || !isSeeded) {
+    private void hurryToFirstUnits(Tour tour) {
+        if (hasHurried || !isSeeded) {
             return;
         }
-        boolean isIssued = lender.call("public/finance.get_funds", ApiJson.MAPPER.createObjectNode())
-                .valueStream()
-                .anyMatch(fund -> fund.path("units").asLong() > 0);
-        long dayMs = lender.call("public/calx.get_venue", ApiJson.MAPPER.createObjectNode())
-                .at("/demo_clock/day_ms")
-                .asLong(0);
-        if (!isIssued && !hasHurried && dayMs == USUAL_DAY_MS) {
-            call(lender, "calx.set_demo_clock", Map.of("day_ms", FIRST_DAY_MS));
-            hasHurried = true;
-        } else if (hasHurried && dayMs == FIRST_DAY_MS && (isIssued || ++hurriedTicks > MAX_HURRIED_TICKS)) {
-            call(lender, "calx.set_demo_clock", Map.of("day_ms", USUAL_DAY_MS));
+        if (holdings().stream()
+                .noneMatch(holding -> FinanceDemo.FUNDS.contains(holding.symbol()) && holding.units() > 0)) {
+            dateAtUsualPace()
+                    .ifPresent(first -> tour.playUnlisted(progress -> progress.fastForward(
+                            "settlement",
+                            () -> dateAtUsualPace().filter(first::equals).isEmpty())));
         }
-        hasUnits = isIssued;
+        hasHurried = true;
+    }
+
+    /** Returns the business date, unless somebody has chosen another pace or paused the clock. */
+    private Optional<String> dateAtUsualPace() {
+        JsonNode venue = lender.call("public/calx.get_venue", ApiJson.MAPPER.createObjectNode());
+        boolean isUsual = venue.at("/demo_clock/day_ms").asLong(0) == USUAL_DAY_MS
+                && !venue.at("/demo_clock/paused").asBoolean(false);
+        return isUsual ? Optional.of(venue.at("/business_dates/COMPUTE").asString()) : Optional.empty();
     }
 
     private long request() {

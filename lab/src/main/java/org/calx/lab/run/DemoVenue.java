@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +33,9 @@ final class DemoVenue implements AutoCloseable {
     private static final String MAIN_CLASS = "org.calx.app.Main";
     /** Of a longer history the gateway reads only the present state, so that it starts at once. */
     private static final long MAX_HISTORY_EVENTS = 3_000_000;
+
+    /** They catch up from the log and nothing else needs them, so the demo's link does not wait for them. */
+    private static final Set<String> DEFERRED_PROCESSES = Set.of("service-supervision");
 
     private final DemoSettings settings;
     private final Consumer<String> notices;
@@ -103,6 +107,7 @@ final class DemoVenue implements AutoCloseable {
             LiveMark.markLive(folder);
         }
         venue = new LocalVenue(folder, MAIN_CLASS, notices)
+                .deferring(DEFERRED_PROCESSES)
                 .opening(this::openMarket)
                 .beforeNodesStop(this::finish);
         venue.ended().exceptionally(problem -> {
@@ -192,8 +197,9 @@ final class DemoVenue implements AutoCloseable {
         return Map.copyOf(allSecrets);
     }
 
-    /** Starts the simulated users of the services. */
+    /** Starts the deferred services, and the simulated users of all. */
     void startParticipants() {
+        venue.startDeferred();
         services.forEach(own -> own.startParticipants(programs().tour(), notices));
     }
 

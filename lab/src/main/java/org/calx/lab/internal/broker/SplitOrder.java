@@ -40,7 +40,7 @@ public final class SplitOrder implements Scene {
 
     @Override
     public void play(Progress progress) throws InterruptedException {
-        progress.holdMarketOpen();
+        progress.holdMarketOpen(SecondVenue.INSTRUMENT);
         JsonNode order = progress.awaitValue("venues", this::trySend);
         progress.step(
                 order.path("side").asString(),

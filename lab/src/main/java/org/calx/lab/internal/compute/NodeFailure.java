@@ -32,7 +32,7 @@ import tools.jackson.databind.JsonNode;
 public record NodeFailure(BuyerClient buyer, List<SimulatedProvider> providers) implements Scene {
     private static final long WORK_BEFORE_FAILURE_S = 5;
 
-    /** Far longer than the scene, because the clock runs fast through any auction that begins meanwhile. */
+    /** Far longer than the scene, because another scene may move the clock through an auction meanwhile. */
     private static final Demand DEMAND =
             Demand.of(Site.H100, Site.GPUS_PER_NODE, BigDecimal.valueOf(72), Tier.GUARANTEED);
 

@@ -115,8 +115,8 @@ public final class SimulatedProvider implements AutoCloseable {
     }
 
     /**
-     * A change of pace can set the demo's clock back by minutes. The venue then rejects the nodes whose grades lie in its future, and
-     * the provider must join again.
+     * A service that lags reads the clock at its old pace, and so can report a time that has yet to come. The venue then rejects the
+     * nodes whose grades carry that time, and the provider must join again.
      */
     private void requireAllNodes() {
         int nodes = site.models().stream().mapToInt(site::nodes).sum();

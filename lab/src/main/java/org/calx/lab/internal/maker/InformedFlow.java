@@ -38,19 +38,15 @@ final class InformedFlow implements Scene {
 
     @Override
     public void play(Progress progress) throws InterruptedException {
+        // The maker learns from every order, so those of others would hide the effect.
+        progress.pauseTakers();
         progress.holdMarketOpen();
         MakerView first = awaitView(progress, view -> view.bestCall().isPresent());
         MakerView.Option before = first.bestCall().orElseThrow();
         Instrument option = instrument(before);
+        progress.holdMarketOpen(option.instrumentName(), futureName(option));
         // The shift has a limit, so the news points to where there is more room.
-        Side side = first.json()
-                                .at("/desk/flow/shifts")
-                                .path(option.baseCurrency())
-                                .path("level")
-                                .asDouble(0)
-                        > 0
-                ? Side.SELL
-                : Side.BUY;
+        Side side = before.shift().signum() > 0 ? Side.SELL : Side.BUY;
         progress.step(side == Side.BUY ? "expects_more" : "expects_less", quotes(option, before));
 
         MakerView.Option now = before;
@@ -93,6 +89,11 @@ final class InformedFlow implements Scene {
                         && month(option).equals(call.month()))
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the maker's option is no longer listed"));
+    }
+
+    /** An option on a month is named like its future, followed by its strike and type. */
+    private static String futureName(Instrument option) {
+        return option.instrumentName().replaceFirst("-[^-]+-[CP]$", "");
     }
 
     private static String month(Instrument option) {

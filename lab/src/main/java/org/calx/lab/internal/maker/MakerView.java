@@ -26,6 +26,11 @@ record MakerView(JsonNode json) {
             return series.path("volatility").decimalValue();
         }
 
+        /** Returns how far the maker has moved this option's volatility from its fitted surface. */
+        BigDecimal shift() {
+            return volatility().subtract(series.path("fitted").decimalValue());
+        }
+
         boolean isTwoSided() {
             return series.hasNonNull("bid") && series.hasNonNull("ask");
         }

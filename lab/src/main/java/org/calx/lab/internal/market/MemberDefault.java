@@ -32,8 +32,7 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
     private static final long LOTS = 20;
     private static final long SPIKE_LEVEL_BPS = 17_000;
 
-    // Shares of the position's value. The loss of 70 % uses them all up, and assessments cover the rest, so no visitor
-    // pays.
+    // Shares of the position's value. With assessments they cover the loss of 70 %, so no visitor pays.
     private static final int CASH_PERCENT = 44;
     private static final int OWN_FUND_PERCENT = 3;
     private static final int HOUSE_PERCENT = 5;
@@ -81,8 +80,10 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
         }
         link.operate(operator -> operator.setFundContribution(MEMBER_ACCOUNT, USD, OWN_FUND_PERCENT * percentMicros));
         for (int survivor : cast.contributorAccounts()) {
-            link.operate(
-                    operator -> operator.setFundContribution(survivor, USD, SURVIVOR_FUND_PERCENT * percentMicros));
+            long minMicros = SURVIVOR_FUND_PERCENT * percentMicros;
+            if (link.read(venue -> venue.accounts().get(survivor).fundPartMicros(USD)) < minMicros) {
+                link.operate(operator -> operator.setFundContribution(survivor, USD, minMicros));
+            }
         }
         if (link.read(venue -> venue.accounts().houseCapitalMicros(USD)) < HOUSE_PERCENT * percentMicros) {
             link.operate(operator -> operator.setHouseCapital(USD, HOUSE_PERCENT * percentMicros));
@@ -102,6 +103,7 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
     }
 
     private void tradeTo(long targetLots, InstrumentSpec month, Progress progress) throws InterruptedException {
+        progress.holdMarketOpen(month.symbol());
         progress.await("quotes", () -> {
             long lots = targetLots - lots();
             if (lots != 0) {
@@ -147,10 +149,10 @@ record MemberDefault(GpuMarket market, MarketScenes.Cast cast) implements Scene 
                 "deadline",
                 () -> member(account ->
                         account.call(USD).filter(open -> !open.missed()).isEmpty()));
-        progress.holdMarketOpen();
     }
 
     private void liquidate(InstrumentSpec month, Progress progress) throws InterruptedException {
+        progress.holdMarketOpen(month.symbol());
         long shortLots = -lots();
         AtomicInteger steps = new AtomicInteger();
         progress.await("liquidation", () -> {

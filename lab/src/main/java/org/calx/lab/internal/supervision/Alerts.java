@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.sdk.CalxClient;
+import org.calx.sdk.CalxException;
 import tools.jackson.databind.JsonNode;
 
 /** The alerts and cases that a compliance officer sees. */
@@ -22,6 +23,16 @@ public final class Alerts {
     /** Counts the alerts that the Compliance page shows: the latest 200 of each of the latest 50 cases. */
     public long count() {
         return cases().flatMap(this::alerts).count();
+    }
+
+    /** Returns whether supervision answers. It starts after the rest of the demo. */
+    boolean isAvailable() {
+        try {
+            officer.call("private/supervision.get_cases", Map.of());
+            return true;
+        } catch (CalxException _) {
+            return false;
+        }
     }
 
     /** Finds the alert that has an account's order among its evidence. */

@@ -35,6 +35,7 @@ public final class SpoofingScene implements Scene {
     /** A rule alerts once for an instrument and business date, so each cycle takes the next future. */
     @Override
     public void play(Progress progress) throws InterruptedException {
+        progress.await("surveillance", alerts::isAvailable);
         progress.holdMarketOpen();
         List<Instrument> futures = trader.futures();
         List<LayeringTrader.Cycle> cycles = new ArrayList<>();

@@ -72,9 +72,18 @@ public final class Progress {
         awaitValue(name, () -> condition.getAsBoolean() ? Optional.of(name) : Optional.empty());
     }
 
-    /** Waits for continuous trading, and keeps the market from closing until the scene ends. */
-    public void holdMarketOpen() throws InterruptedException {
-        stage.ask(this, Stage.Need.OPEN_MARKET);
+    /** Keeps the simulated takers from trading until the scene ends or fast-forwards. */
+    public void pauseTakers() {
+        stage.pauseTakers(this);
+    }
+
+    /**
+     * Waits for continuous trading, and runs the clock in real time until the scene ends.
+     *
+     * @param symbols the instruments that the scene trades; the clock skips only their volatility auctions
+     */
+    public void holdMarketOpen(String... symbols) throws InterruptedException {
+        stage.ask(this, Stage.Need.OPEN_MARKET, symbols);
         await("opening", stage::isHeldOpen);
     }
 

@@ -1,9 +1,12 @@
 package org.calx.lab.internal.tour;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-/** What the running scenes need of the demo's clock, which reads it here. Any thread may call it. */
+/** What the running scenes need of the demo's clock and traders, which read it here. Any thread may call it. */
 public final class Stage {
 
     /** A scene's need. An open market goes before fast days. */
@@ -14,6 +17,8 @@ public final class Stage {
     }
 
     private final Map<Progress, Need> needs = new HashMap<>();
+    private final Map<Progress, List<String>> tradedSymbols = new HashMap<>();
+    private final Set<Progress> quietScenes = new HashSet<>();
     private boolean isHeldOpen;
 
     /** Returns the strongest need of the running scenes. */
@@ -26,17 +31,34 @@ public final class Stage {
         isHeldOpen = isOpen && need() == Need.OPEN_MARKET;
     }
 
+    /** Returns whether a scene trades an instrument, and so must get past its auctions. */
+    public synchronized boolean trades(String symbol) {
+        return tradedSymbols.values().stream().anyMatch(symbols -> symbols.contains(symbol));
+    }
+
+    /** Returns whether a scene needs the simulated takers to send no orders. */
+    public synchronized boolean areTakersPaused() {
+        return !quietScenes.isEmpty();
+    }
+
+    synchronized void pauseTakers(Progress scene) {
+        quietScenes.add(scene);
+    }
+
     synchronized boolean isHeldOpen() {
         return isHeldOpen;
     }
 
-    synchronized void ask(Progress scene, Need need) {
+    synchronized void ask(Progress scene, Need need, String... symbols) {
         needs.put(scene, need);
-        reportHeldOpen(isHeldOpen);
+        tradedSymbols.put(scene, List.of(symbols));
+        isHeldOpen = false;
     }
 
     synchronized void release(Progress scene) {
         needs.remove(scene);
+        tradedSymbols.remove(scene);
+        quietScenes.remove(scene);
         reportHeldOpen(isHeldOpen);
     }
 }

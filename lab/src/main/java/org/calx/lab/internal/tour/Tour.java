@@ -98,6 +98,13 @@ public final class Tour implements DemoTour, AutoCloseable {
         }
     }
 
+    /** Plays a scene that has no button, and whose steps and failure nobody sees. */
+    public synchronized void playUnlisted(Scene scene) {
+        if (!threads.isShutdown()) {
+            threads.execute(() -> play(scene, new Progress("unlisted", stage, SceneState.RUNNING)));
+        }
+    }
+
     private static void play(Scene scene, Progress progress) {
         try {
             scene.play(progress);

@@ -14,7 +14,7 @@ import org.calx.testkit.process.Running;
 /** Plays {@code ui/e2e/tour.mjs} in Chromium against a running demo. */
 final class BrowserTour {
     private static final Path UI = Path.of("../../ui");
-    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final Duration TIMEOUT = Duration.ofMinutes(20);
 
     private BrowserTour() {}
 

@@ -71,7 +71,7 @@ record DemoDesks(String url, Api visitor) {
 
         assertThat(steps(run, isBuy ? "buy" : "sell")).isNotEmpty();
         assertThat(after.compareTo(before)).as("%s", run).isEqualTo(isBuy ? 1 : -1);
-        // Whoever has sold calls hedges by buying the future.
+        // A seller of calls hedges by buying the future.
         assertThat(steps(run, isBuy ? "hedge_bought" : "hedge_sold"))
                 .as("%s", run)
                 .hasSize(1);

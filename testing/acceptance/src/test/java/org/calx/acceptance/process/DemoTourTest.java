@@ -2,6 +2,7 @@ package org.calx.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.withinPercentage;
+import static org.calx.acceptance.process.DemoScenes.step;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -56,9 +58,7 @@ class DemoTourTest {
         }
         try (Running ending = demo;
                 Api _ = api) {
-            ending.terminate();
-            assertThat(ending.exitCode()).as("%s", ending.errors()).isZero();
-            assertThat(ending.errors()).allMatch(line -> line.contains("the reference prices start over"));
+            DemoStatus.stopWithoutErrors(ending);
         }
     }
 
@@ -71,12 +71,7 @@ class DemoTourTest {
 
     @Test
     void everyPartHasAFigure() {
-        for (String part :
-                List.of("index", "futures", "options", "maker", "broker", "clearing", "renting", "finance")) {
-            Poll.slowlyUntil(
-                    "a figure for " + part, () -> tour().at("/figures/" + part).asDouble(0) > 0);
-        }
-        Poll.slowlyUntil("a count of alerts", () -> tour().get("figures").has("supervision"));
+        new DemoScenes(api).awaitFigures();
     }
 
     /** This class runs the demo and starts the machine, and is itself run by the test command. */
@@ -119,6 +114,9 @@ class DemoTourTest {
         JsonNode run = play("index_jump");
         new DemoRenting(url, key, api).pricesFollowTheIndex();
 
+        JsonNode tracking = api.result("public/analytics.get_tracking?product=H100");
+        assertThat(tracking.has("warning")).as("%s", tracking).isFalse();
+
         // The replayed prices move a little on the same day, and quotes move the mark.
         for (String price : List.of("fixed", "marked")) {
             JsonNode move = step(run, price);
@@ -130,7 +128,7 @@ class DemoTourTest {
                 .anyMatch(price -> price.decimalValue().compareTo(amount(step(run, "fixed"), "after")) == 0);
     }
 
-    @Test
+    @RepeatedTest(2)
     void aMemberDefaultsAndTheWaterfallCoversItsDebt() {
         JsonNode run = play("member_default");
 
@@ -191,47 +189,11 @@ class DemoTourTest {
         new DemoDesks(url, api).checkSpoofing(play("spoofing"));
     }
 
-    /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
     private static JsonNode play(String scene) {
-        Poll.slowlyUntil(
-                "the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
-        api.result("private/calx.start_demo_scene?scene=" + scene);
-        JsonNode run = runOf(scene);
-        while ("running".equals(run.get("state").asString())) {
-            JsonNode before = run;
-            Poll.slowlyUntil("progress after " + before, () -> !runOf(scene).equals(before));
-            run = runOf(scene);
-        }
-        assertThat(run.get("state").asString()).as("%s", run).isEqualTo("done");
-        assertThat(Launcher.root().resolve("ui/src/sections/tour/scenes/" + scene + ".ts"))
-                .content()
-                .contains(run.findValuesAsString("step").stream()
-                        .map(step -> step + ":")
-                        .toList());
-        return run;
-    }
-
-    private static JsonNode runOf(String scene) {
-        return named(tour().get("scenes"), "scene", scene);
-    }
-
-    /** Returns the values of a run's first step of a kind. */
-    private static JsonNode step(JsonNode run, String step) {
-        return named(run.get("steps"), "step", step).get("values");
-    }
-
-    private static JsonNode named(JsonNode list, String field, String name) {
-        return list.valueStream()
-                .filter(each -> each.get(field).asString().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no " + name + " in " + list));
+        return new DemoScenes(api).play(scene);
     }
 
     private static BigDecimal amount(JsonNode values, String name) {
         return values.get(name).decimalValue();
-    }
-
-    private static JsonNode tour() {
-        return api.result("public/calx.get_demo_tour");
     }
 }

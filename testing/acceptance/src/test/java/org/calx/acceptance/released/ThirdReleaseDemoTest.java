@@ -49,9 +49,12 @@ class ThirdReleaseDemoTest {
                 assertThat(api.result("public/finance.get_funds").findValuesAsString("symbol"))
                         .containsExactly("H100-1X", "H100-2X", "H100-INV");
             }
-            assertThat(DemoStatus.afterStart(folder).lines().filter(line -> line.startsWith("service-")))
-                    .hasSize(8)
-                    .allMatch(line -> line.contains(" ready "));
+            // Once this market trades, a power price can come under review, which fails the status as a whole.
+            assertThat(DemoStatus.awaitStart(folder).out().lines().filter(line -> line.contains(" pid ")))
+                    .hasSize(13)
+                    .allMatch(line -> line.contains(" ready "))
+                    .filteredOn(line -> line.startsWith("service-"))
+                    .hasSize(8);
             assertThat(folder.resolve("run/service-finance.conf")).content().contains("services/finance/finance.db");
         } finally {
             demo.stop();
