@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.service.GridService;
+import org.calx.grid.internal.state.Commission;
 import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.protocol.Usage.Interval;
 import org.calx.model.Currency;
@@ -123,6 +124,23 @@ class LostLeasesTest extends TaxTestBase {
         assertThat(items()).isEmpty();
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-76.16");
         assertThat(market.grid.runtime.problems()).isEmpty();
+    }
+
+    /** The lost payments have emptied the hold, and their repeat gives the venue one micro more. */
+    @Test
+    void aCommissionThatRoundsDifferentlyIsNotPaidTwice() {
+        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+        restore(archived(SELLER, 18_564_001), archived(Commission.PAYEE_ID, 475_999));
+        decide("book");
+        market.settle();
+        for (int retry = 0; retry < 3; retry++) {
+            rounds();
+            market.skip(HOUR);
+        }
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.040001");
+        assertThat(market.held(ALICE)).isZero();
     }
 
     @Test

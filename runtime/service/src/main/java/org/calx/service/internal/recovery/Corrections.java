@@ -71,7 +71,7 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
         }
         due.stream()
                 .filter(item -> item.state == ItemState.BOOKING && !mayRepeat(item))
-                .forEach(item -> balances(item).letPaymentsStand());
+                .forEach(item -> balances(item).letUnrepeatedPaymentsStand());
         due.forEach(item -> net(item, open));
         due.forEach(this::settle);
     }

@@ -69,6 +69,19 @@ record DealBalances(Transaction sql, String deal) {
                 CashCommand.HELD);
     }
 
+    /** Lets the payees keep what they have got, except those whose repeat was rejected. That is sent again, and must be reduced again. */
+    void letUnrepeatedPaymentsStand() {
+        String rejected =
+                "SELECT COUNT(*) FROM calx_payment WHERE state = 'REJECTED' AND step = 'PAY' AND account = ? AND to_account = ?";
+        for (CashCommand paid : all()) {
+            boolean isRepeated =
+                    sql.hasTable("calx_payment") && sql.number(rejected, paid.accountId(), paid.toAccountId()) > 0;
+            if (!paid.isHold() && !isRepeated) {
+                change(BALANCE, paid, -paid.micros());
+            }
+        }
+    }
+
     /** What has left a hold and is not explained by payments that the service may still repeat. */
     long missingMicros(CashCommand hold) {
         return -all().stream()
