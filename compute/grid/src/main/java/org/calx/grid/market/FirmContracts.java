@@ -210,8 +210,10 @@ public final class FirmContracts {
             securities.adjust(contract, ContractSide.BUYER, value);
         }
         // Once nothing is left to deliver, the provider's security only waits for the credits of the last hours.
+        // A defaulter's also waits for its investor, so an open adjustment must not return it.
+        boolean followsIndex = isAdjusting && contract.defaulter != ContractSide.PROVIDER;
         if (grid.nowS() >= contract.runOnS
-                && (unpaid.isPresent() || isAdjusting || parts(contract).anyMatch(Lease::isLive))) {
+                && (unpaid.isPresent() || followsIndex || parts(contract).anyMatch(Lease::isLive))) {
             securities.adjust(contract, ContractSide.PROVIDER, value);
         }
     }
