@@ -22,7 +22,7 @@ record FailingProvider(Scene scene, Turn buyer, Turn provider) {
     private static final Duration DEFAULT_TIME = Duration.ofHours(144);
 
     private static final Duration WORKING_TIME = Duration.ofHours(5);
-    private static final Duration ANSWER_TIME = Duration.ofHours(73);
+    private static final Duration ANSWER_TIME = Duration.ofHours(80);
     private static final int TESTED_MONTHS = 3;
 
     static List<Action> actions(Actions actions) {

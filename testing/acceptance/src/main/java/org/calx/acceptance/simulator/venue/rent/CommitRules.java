@@ -92,6 +92,10 @@ record CommitRules(Commit commit, Sales sales) {
         FirmContract before = Objects.requireNonNullElseGet(change.before(), FirmContract::new);
         ContractRules rules = new ContractRules(commit, sales, before, change.after());
         new SecurityRules(commit, before, change.after()).check();
+        if (change.before() == null && change.after().isTendered()) {
+            Stream.of(change.after().buyer, change.after().provider).forEach(party -> new TermRules(commit)
+                    .checkDeposit(change.after(), party.accountId, party.depositPercent));
+        }
         rules.expectCloseOut();
         rules.expectCorrection();
         rules.expectDepositPayout();
@@ -102,6 +106,9 @@ record CommitRules(Commit commit, Sales sales) {
     private void onConversion(Mirror.Change<Conversion> change) {
         Conversion conversion = change.after();
         Lease lease = commit.store.leases.before(conversion.leaseId);
+        if (lease != null && change.before().depositPercent != conversion.depositPercent) {
+            new TermRules(commit).checkDeposit(conversion, conversion.seller, conversion.depositPercent);
+        }
         if (lease != null && change.before().depositMicros == 0) {
             commit.requireEqual(
                     "wrong-price", lease, lease.priceMicros(), conversion.indexMicros + conversion.basisMicros);

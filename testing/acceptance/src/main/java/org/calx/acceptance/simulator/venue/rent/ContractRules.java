@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.venue.rent;
 
 import java.util.List;
+import java.util.Objects;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.finance.delivery.LeaseContract;
@@ -56,15 +57,24 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                     lossMicros > 0 ? Math.min(micros, securedMicros) : micros);
         }
         expectFromBuyer(GridEntryType.CLOSE_OUT, buyerPays ? micros : -micros);
-        Account payee = commit.store.account(buyerPays ? contract.provider.accountId : contract.accountId);
-        if (payee.closeOut == null) {
-            commit.requireEqual(
-                    "grid.close_out",
-                    contract,
-                    GridStore.sumMicros(
-                            commit.entries(GridEntryType.CLOSE_OUT, contract), leg -> "set_off".equals(leg.purpose())),
-                    0);
-        }
+        checkSetOff(
+                buyerPays ? contract.accountId : contract.provider.accountId,
+                buyerPays ? contract.provider.accountId : contract.accountId,
+                micros);
+    }
+
+    /** A payment to a declared defaulter first cancels what that owes the payer. */
+    private void checkSetOff(int payerId, int payeeId, long dueMicros) {
+        long micros = GridStore.sumMicros(
+                commit.entries(GridEntryType.CLOSE_OUT, contract), leg -> "set_off".equals(leg.purpose()));
+        var estate = commit.store.account(payeeId).closeOut;
+        var earlier = Objects.requireNonNullElseGet(commit.store.accounts.before(payeeId), Account::new).closeOut;
+        boolean nets = estate != null && (earlier == null || !earlier.isDone);
+        commit.requireEqual(
+                "grid.close_out",
+                contract,
+                micros,
+                nets ? Math.min(dueMicros, micros + estate.debtsMicros.getOrDefault(payerId, 0L)) : 0);
     }
 
     /** The best independent answer to a replacement tender corrects the damages. The defaulter's own can only prevent a rise. */

@@ -90,6 +90,12 @@ record DamageRules(Commit commit, Sales sales, Lease before, Lease lease) {
 
     /** Expects the damages for all the hours that this commit has cut off. */
     void expectForRest() {
+        if (contract() == null && first().isFirm) {
+            long rentMicros = lease.origin == Lease.Origin.RESALE
+                    ? Hours.costMicros(new Chain(before).costMicros(), before.units * (before.endS - lease.endS))
+                    : Hours.rentMicros(before, lease.endS, before.endS);
+            commit.requireEqual("wrong-sold-rent", lease, lease.undeliveredMicros, rentMicros);
+        }
         expect(before, riseMicros(lease.endS, before.endS), before.units * (before.endS - lease.endS));
     }
 

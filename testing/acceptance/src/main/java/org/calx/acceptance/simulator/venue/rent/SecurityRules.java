@@ -81,8 +81,12 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
 
     /** What stays of a party's cash after a release. */
     private long keptMicros(ContractSide side) {
+        if (side == ContractSide.PROVIDER && contract.defaulter == side && contract.runOnS == 0) {
+            // A defaulter's cash waits for the last credits, and for the buyer of its rent.
+            return contract.provider.heldMicros + releasedMicros(contract.provider.accountId);
+        }
         if (contract.financing == FirmContract.Financing.DEPOSIT_WAITS) {
-            return side == ContractSide.BUYER ? 0 : before.provider.heldMicros;
+            return 0;
         }
         if (before.runOnS == 0 && contract.runOnS > commit.nowS && side == ContractSide.PROVIDER) {
             return Math.max(0, terms().riseMicros(month -> !month.isUnpaid() || month.resoldUnitS > 0));

@@ -3,12 +3,17 @@ package org.calx.acceptance.simulator.venue.rent;
 import java.util.List;
 import java.util.Objects;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Auction;
+import org.calx.grid.state.Document;
 import org.calx.grid.state.Lease;
 
 /** The prices by which the other rules count come from what was agreed, and stay. */
 record TermRules(Commit commit) {
     private static final String CHECK = "wrong-price";
+
+    /** The deposits of the ratings A to D. */
+    private static final List<Integer> DEPOSIT_PERCENTS = List.of(10, 15, 20, 30);
 
     /** Whether a lease has got its first nodes in this commit. */
     static boolean isJustPlaced(Mirror.Change<Lease> change) {
@@ -51,6 +56,20 @@ record TermRules(Commit commit) {
                 commit.requireEqual(CHECK, lease, micros, oldMicros);
             }
         });
+        boolean isRenewed = lease.renewal != null
+                && lease.pendingEndS > before.pendingEndS
+                && lease.pendingEndS > commit.nowS
+                && lease.pendingEndS <= lease.endS + Hours.HOUR_S;
+        if (isRenewed) {
+            boolean mayBeCheaper = lease.hasOfferPrice
+                    || !commit.store.clusters.get(lease.clusterId).falls.isEmpty();
+            commit.requireWithin(
+                    CHECK,
+                    lease,
+                    lease.priceMicros(),
+                    mayBeCheaper ? 0 : lease.renewal.priceMicros,
+                    lease.renewal.priceMicros);
+        }
     }
 
     /** A part of other hours has their price, and a buyer of resold hours has their price as its seller's cost. */
@@ -108,5 +127,16 @@ record TermRules(Commit commit) {
                         .mapToLong(id -> commit.store.leases.before(id).priceMicros())
                         .min()
                         .orElseThrow());
+    }
+
+    /** A deposit is that of the operator's rating, or of a worse one for margin. An account without a rating has the worst. */
+    void checkDeposit(Document deal, int accountId, int percent) {
+        Account account = commit.store.account(accountId);
+        int best = account.rating == null ? DEPOSIT_PERCENTS.size() - 1 : "ABCD".indexOf(account.rating.name());
+        commit.require(
+                "wrong-security",
+                deal,
+                DEPOSIT_PERCENTS.indexOf(percent) >= best,
+                "has a deposit of " + percent + " %");
     }
 }
