@@ -8,6 +8,8 @@ import org.calx.bridge.api.Shapes.State;
 import org.calx.bridge.chain.Message;
 import org.calx.bridge.chain.Portal;
 import org.calx.service.Requests;
+import org.calx.service.internal.recovery.OpenItems;
+import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.method.ApiJson;
 import org.calx.service.money.Payments;
 import org.calx.service.store.EntityTable;
@@ -128,6 +130,11 @@ record Book(Transaction sql, long nowS, long chainId) {
 
     Optional<Transfer> find(long id) {
         return select("id = ?", id).stream().findFirst();
+    }
+
+    /** Whether the self-audit has found a difference in a transfer, which a chain must then not pay out. */
+    boolean isFrozen(Transfer t) {
+        return new OpenItems(sql).find(Recovery.AUDIT, t.dealId().toString()).isPresent();
     }
 
     List<Transfer> in(State state) {

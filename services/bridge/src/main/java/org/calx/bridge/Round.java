@@ -236,7 +236,7 @@ final class Round {
         List<Transfer> sending = books.get(book -> book.halted().isPresent()
                 ? List.of()
                 : book.in(State.SENDING).stream()
-                        .filter(t -> !orders.isWithheld(t))
+                        .filter(t -> !orders.isWithheld(t) && !book.isFrozen(t))
                         .toList());
         List<Relayer.Ready> ready = sending.stream()
                 .filter(t ->

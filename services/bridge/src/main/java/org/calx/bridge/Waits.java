@@ -65,6 +65,9 @@ record Waits(Link link, Book book, List<String> failures, Map<Long, String> reve
                             ? "in default"
                             : status.name().toLowerCase(Locale.ROOT));
         }
+        if (book.isFrozen(t)) {
+            return "waits until the operator has checked its records";
+        }
         if (sight.paused()) {
             return "waits while the portal is paused";
         }

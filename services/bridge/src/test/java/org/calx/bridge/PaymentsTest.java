@@ -42,6 +42,24 @@ class PaymentsTest extends BridgeTestBase {
     }
 
     @Test
+    void aWithdrawalIsNotPaidOutWhileItsJournalDiffers() {
+        world.deposit(world.alice, ALICE, 1_000);
+        world.finalise();
+        world.withdraw(ALICE, world.bob, 400);
+        world.work();
+        world.transact(sql -> sql.update("UPDATE calx_leg SET micros = micros + 1 WHERE purpose = 'withdrawal'"));
+        assertThatThrownBy(world::audit).hasMessageContaining("transfer 2");
+
+        world.settle();
+        assertThat(world.gain(world.bob)).isZero();
+
+        world.transact(sql -> sql.update("UPDATE calx_leg SET micros = micros - 1 WHERE purpose = 'withdrawal'"));
+        world.audit();
+        world.settle();
+        assertThat(world.gain(world.bob)).isEqualTo(400);
+    }
+
+    @Test
     void aWithdrawalThatIsHeldAtTheUpgradeGetsAnOpeningEntry() {
         world.deposit(world.alice, ALICE, 1_000);
         world.finalise();

@@ -30,7 +30,7 @@ record TradingCosts(Books books, Fund fund, Market market) {
 
     /** The payments for issued units that the exchange has rejected. They are sent again, so the fund counts them as assets. */
     static List<Payment> unpaidCreations(Books books, Fund fund) {
-        return books.cash.payments().stuck(books.sql).stream()
+        return books.cash.stuck().stream()
                 .filter(payment -> payment.toAccountId() == fund.accountId
                         && Purpose.CREATION.name().equals(payment.subject().purpose()))
                 .toList();

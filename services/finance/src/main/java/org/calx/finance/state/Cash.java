@@ -19,6 +19,7 @@ import org.calx.finance.internal.money.Purposes;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
+import org.calx.service.Problem;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.Journal;
 import org.calx.service.internal.journal.Period;
@@ -251,19 +252,33 @@ public final class Cash {
                         deal, FinanceEntryType.HOLD.word(), accountId, micros, Purposes.label(purpose, deal, units));
     }
 
-    /** Returns the journal of this transaction. Internal: not a supported API. */
-    public Journal journal() {
-        return new Journal(payments(), books.sql);
+    Journal journal() {
+        return journal(books.settings.currency());
     }
 
-    /** What moves the money. */
+    /** Returns the journal of this transaction, for holds and entries in a currency. Internal: not a supported API. */
+    public Journal journal(Currency currency) {
+        return new Journal(payments().in(currency), books.sql);
+    }
+
+    /**
+     * What moves the money.
+     *
+     * @deprecated a payment without an entry fails the audit; use {@link Books#post}
+     */
+    @Deprecated
     public Payments payments() {
         return new Payments(books.runtime, books.settings.currency(), () -> books.nowS, Payments.Reference.PAYMENT);
     }
 
     /** Records the exchange's answer. @return the outcome, if the movement is a hold */
     public Optional<Held> answer(long id, RejectReason reason) {
-        return held(payments().answer(books.sql, id, reason));
+        return held(storeAnswer(id, reason));
+    }
+
+    /** Stores the exchange's answer, and returns its hold or payment. */
+    public Payment storeAnswer(long id, RejectReason reason) {
+        return payments().answer(books.sql, id, reason);
     }
 
     /** Whether a payment belongs to currency exchange. */
@@ -304,7 +319,17 @@ public final class Cash {
 
     /** The payments that wait to be sent again. */
     public List<Movement> rejectedPayments() {
-        return views(payments().stuck(books.sql));
+        return views(stuck());
+    }
+
+    /** Returns the rejected payments in all currencies, also while they are being sent again. */
+    public List<Payment> stuck() {
+        return payments().stuck(books.sql);
+    }
+
+    /** Returns one problem for each rejected payment. */
+    public List<Problem> problems() {
+        return payments().problems(books.sql, this::currencyOf);
     }
 
     /** Whether the account's cash is about to change, so that the view and the documents may disagree. */

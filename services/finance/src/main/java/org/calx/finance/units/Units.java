@@ -71,7 +71,7 @@ public record Units(Books books) {
         DealId pool = Purposes.deal(Purpose.DISTRIBUTION, documentId);
         pot.assignTo(new HeldCash.Place(pool, HeldCash.INCOMING));
         Posting.post(
-                books.cash.journal(),
+                books.cash.journal(books.settings.currency()),
                 pool,
                 FinanceEntryType.POOL_PAYOUT.word(),
                 Period.NONE,

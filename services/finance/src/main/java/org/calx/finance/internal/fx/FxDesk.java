@@ -246,7 +246,8 @@ public record FxDesk(Books books) {
             throw FinanceErrors.NOT_COVERED.because("it takes %s %s, and the account could withdraw %s"
                     .formatted(new Money(micros), currency, new Money(freeMicros)));
         }
-        new Journal(books.cash.payments().in(currency), books.sql)
+        books.cash
+                .journal(currency)
                 .requestHold(deal.dealId(), FinanceEntryType.HOLD.word(), accountId, micros, label(deal, currency));
     }
 

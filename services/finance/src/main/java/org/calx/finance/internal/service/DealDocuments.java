@@ -102,11 +102,11 @@ public record DealDocuments(Books books) {
                         .forEach(cash -> new Funds(books).numberOrder(fund, cash));
             }
             Posting.post(
-                    books.cash.journal(),
+                    books.cash.journal(currencyOf(deal)),
                     deal.dealId(),
                     Entry.OPENING,
                     Period.NONE,
-                    entry -> addBalances(entry.in(currencyOf(deal)), deal));
+                    entry -> addBalances(entry, deal));
         }
     }
 

@@ -252,7 +252,7 @@ public final class FinanceService implements NettedService, LinkHost {
 
     private void onPayment(Transaction sql, String tag, ExchangeEvent.CommandResult result) {
         run(sql, books -> {
-            Payment answered = books.cash.payments().answer(sql, Long.parseLong(tag), result.reason());
+            Payment answered = books.cash.storeAnswer(Long.parseLong(tag), result.reason());
             if (answered.rejections() > 0
                     && Purpose.CREATION.name().equals(answered.subject().purpose())) {
                 new Funds(books).withholdUnpaidUnits();
@@ -349,8 +349,7 @@ public final class FinanceService implements NettedService, LinkHost {
 
     @Override
     public List<Problem> problems() {
-        List<Problem> problems =
-                new ArrayList<>(transact(books -> books.cash.payments().problems(books.sql, books.cash::currencyOf)));
+        List<Problem> problems = new ArrayList<>(transact(books -> books.cash.problems()));
         gridLink.flatMap(GridLink::problem)
                 .or(() -> leaseLink.flatMap(LeaseLink::problem))
                 .ifPresent(problems::add);
@@ -370,6 +369,6 @@ public final class FinanceService implements NettedService, LinkHost {
                                 .map(loan -> loan.id)
                                 .toList(),
                 "fundsNotSetUp", new Funds(books).incomplete(),
-                "rejectedPayments", books.cash.payments().stuck(books.sql).size()));
+                "rejectedPayments", books.cash.stuck().size()));
     }
 }
