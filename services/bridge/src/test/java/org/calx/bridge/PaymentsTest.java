@@ -47,13 +47,13 @@ class PaymentsTest extends BridgeTestBase {
         world.finalise();
         world.withdraw(ALICE, world.bob, 400);
         world.work();
-        world.transact(sql -> sql.update("UPDATE calx_leg SET micros = micros + 1 WHERE purpose = 'withdrawal'"));
+        world.transact(sql -> sql.update("UPDATE calx_pocket SET micros = micros + 1 WHERE deal_number = 2"));
         assertThatThrownBy(world::audit).hasMessageContaining("transfer 2");
 
         world.settle();
         assertThat(world.gain(world.bob)).isZero();
 
-        world.transact(sql -> sql.update("UPDATE calx_leg SET micros = micros - 1 WHERE purpose = 'withdrawal'"));
+        world.transact(sql -> sql.update("UPDATE calx_pocket SET micros = micros - 1 WHERE deal_number = 2"));
         world.audit();
         world.settle();
         assertThat(world.gain(world.bob)).isEqualTo(400);
