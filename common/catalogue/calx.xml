@@ -110,7 +110,7 @@
             <validValue name="POSITION_LIMIT" description="The account's position and working orders would exceed its position limit.">37</validValue>
             <validValue name="NO_RISK_ARRAY" description="The instrument has no risk array, so its margin cannot be computed.">38</validValue>
             <validValue name="INSUFFICIENT_MARGIN" description="The account's equity does not cover its margin requirement with this order.">39</validValue>
-            <validValue name="INSUFFICIENT_CASH" description="The account's free equity or cash does not cover the withdrawal.">40</validValue>
+            <validValue name="INSUFFICIENT_CASH" description="The account's cash beyond its margin does not cover the amount.">40</validValue>
             <validValue name="SIGNATURE_MISSING" description="The sender must sign its commands, and this command is unsigned.">41</validValue>
             <validValue name="SIGNATURE_INVALID" description="The signature does not match the command and the sender's key.">42</validValue>
             <validValue name="SECOND_OPERATOR_NEEDED" description="This operator has already proposed the command. Four-eyes approval requires a different operator.">43</validValue>

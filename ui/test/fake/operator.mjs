@@ -23,6 +23,7 @@ const account = (id, username, equity, initial_margin, positions) => ({
   currency: 'USD',
   equity,
   initial_margin,
+  maintenance_margin: initial_margin,
   margin_used: initial_margin / equity,
   kill_switch: false,
   positions,

@@ -6,10 +6,23 @@ import { parseBalance } from '../../src/services/account/records';
 import { createOverviewService } from '../../src/services/operate/overviewService';
 import type { RpcClient } from '../../src/services/rpc/RpcClient';
 
-const cash = { currency: 'USD', equity: 1_000, margin_balance: 1_000, initial_margin: 500, collateral: [] };
+const cash = {
+  currency: 'USD',
+  equity: 1_000,
+  margin_balance: 1_000,
+  initial_margin: 500,
+  maintenance_margin: 500,
+  collateral: [],
+};
 // 10,000 at 0.98 less 0.5 % are 9,751, of which a limit lets 4,000 count.
 const bills = { name: 'US-BILL', amount: 10_000, currency: 'USD', price: 0.98, haircut: 0.005, value: 9_751 };
-const pledged = { ...cash, margin_balance: 5_000, initial_margin: 2_000, collateral: [bills] };
+const pledged = {
+  ...cash,
+  margin_balance: 5_000,
+  initial_margin: 2_000,
+  maintenance_margin: 2_000,
+  collateral: [bills],
+};
 
 const shown = (summary: typeof pledged) =>
   [...render(<CollateralFacts balance={parseBalance(summary)!} />).container.children].map((cell) => cell.textContent);

@@ -33,7 +33,7 @@ it.each([
   ],
   ['terms.months: must be at most 36, not 40', '月数：须为最多 36，不能是 40'],
   ['its lease could not renew: its budget of 12.50 is used up', '租约无法续租：12.50 的预算已用完'],
-  ["INSUFFICIENT_CASH: The account's free equity or cash does not cover the withdrawal.", '账户的可用权益或现金不足。'],
+  ["INSUFFICIENT_CASH: The account's cash beyond its margin does not cover the amount.", '扣除保证金后现金不足。'],
   [
     'the log has, and the store lacks: 20.00 USD paid by account 8 to account 7 (draw)',
     '日志中有而数据库中缺少：20.00 USD 由账户 8 付给账户 7（支用贷款）',

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { stressedMargin } from '../../src/services/account/stressedMargin';
+import { marginCallPrice } from '../../src/services/account/marginCall';
+import { parseOrderMargin } from '../../src/services/account/marginService';
+import type { Instrument } from '../../src/services/instruments/Instrument';
 import { currentPrice, mergeTicker } from '../../src/services/tickers/Ticker';
 
 describe('a thin market', () => {
@@ -9,14 +11,19 @@ describe('a thin market', () => {
     expect([price(0), price(1), currentPrice(undefined)]).toEqual([3.25, 2.5, null]);
   });
 
-  it('shows the stress margin that an order adds, and what it lacks', async () => {
+  it('expects a margin call at the maintenance margin', () => {
+    const balance = { available: -20, initialMargin: 350, maintenanceMargin: 180 };
+    expect(marginCallPrice({ lots: 1, markPrice: 10 }, { kind: 'future', contractSize: 100 }, balance)).toBe(8.5);
+  });
+
+  it('shows the stress margin that an order adds, and what it lacks', () => {
     // A second lot worth 1,000, with a margin of 18 % and a stress of 35 %.
-    const money = { requirement_before: 180, requirement: 360, added: 180, stress_margin: 700 };
-    const whatIf = { currencies: [{ ...money, margin_balance: 500, available_funds: 0, accepted: false }] };
-    const call = <T>(method: string) =>
-      Promise.resolve((method.endsWith('what_if') ? whatIf : { stress_margin: 350 }) as T);
-    expect(await stressedMargin({ call }, [])).toMatchObject({
-      currencies: [{ added: 350, requirement: 700, available_funds: -200 }],
+    const money = { currency: 'USD', requirement: 360, added: 350, stress_margin: 700, available_funds: -200 };
+    const instrument = { quoteCurrency: 'USD' } as Instrument;
+    expect(parseOrderMargin({ currencies: [money] }, { instrument })).toMatchObject({
+      added: 350,
+      requirement: 700,
+      available: -200,
     });
   });
 });

@@ -34,7 +34,7 @@ export function BalancePanel() {
 function BalanceCard({ balance }: { balance: Balance }) {
   const { t } = useTranslation();
   const format = useFormat();
-  const { currency, equity, initialMargin, stressMargin, available, call } = balance;
+  const { currency, equity, initialMargin, maintenanceMargin, available, call } = balance;
   const used = Math.min(1, Math.max(0, marginUsed(balance) ?? 1));
   return (
     <div className={css.card}>
@@ -49,12 +49,12 @@ function BalanceCard({ balance }: { balance: Balance }) {
       </div>
       <dl>
         <CollateralFacts balance={balance} />
-        <dt>{t('balance.initialMargin')}</dt>
+        <dt title={t('balance.initialHint')}>{t('balance.initialMargin')}</dt>
         <dd>{format.money(initialMargin)}</dd>
-        {stressMargin !== null && (
+        {maintenanceMargin !== null && maintenanceMargin !== initialMargin && (
           <>
-            <dt title={t('balance.stressHint')}>{t('balance.stressMargin')}</dt>
-            <dd>{format.money(stressMargin)}</dd>
+            <dt title={t('balance.maintenanceHint')}>{t('balance.maintenanceMargin')}</dt>
+            <dd>{format.money(maintenanceMargin)}</dd>
           </>
         )}
         <dt>{t('balance.available')}</dt>

@@ -1,7 +1,6 @@
 import type { RpcClient } from '../rpc/RpcClient';
 import { num, rows, str, type Wire } from '../wire';
 import { fromTicks } from '../instruments/ticks';
-import { stressedMargin } from './stressedMargin';
 import type { NewOrder } from './tradingService';
 
 /** What an order that has not been sent would need, in the currency of its contract. */
@@ -27,8 +26,9 @@ export function parseOrderMargin(answer: Wire, { instrument }: Pick<NewOrder, 'i
   const product = rows(answer.products).find((row) => row.product === instrument.product);
   const currency = str(product?.currency) ?? instrument.quoteCurrency;
   const money = rows(answer.currencies).find((row) => row.currency === currency);
-  const [added, requirement, available] = [num(money?.added), num(money?.requirement), num(money?.available_funds)];
-  if (added === null || requirement === null || available === null) return null;
+  const [added, maintenance, available] = [num(money?.added), num(money?.requirement), num(money?.available_funds)];
+  if (added === null || maintenance === null || available === null) return null;
+  const requirement = Math.max(maintenance, num(money?.stress_margin) ?? 0);
   return { currency, added, requirement, available, accepted: money?.accepted === true };
 }
 
@@ -43,7 +43,7 @@ export function createMarginService(rpc: RpcClient) {
         amount: order.lots,
         ...(ticks !== null && { price: fromTicks(ticks, order.instrument.tickSize) }),
       };
-      return parseOrderMargin(await stressedMargin(rpc, [asked]), order);
+      return parseOrderMargin(await rpc.call<Wire>('private/calx.what_if', { orders: [asked] }), order);
     },
 
     async priceLimits({ instrument, lots, priceTicks }: NewOrder): Promise<PriceLimits | null> {

@@ -65,8 +65,6 @@ export interface Balance {
   collateral: { name: string; amount: number | null; currency: string; haircut: number; value: number | null }[];
   initialMargin: number | null;
   maintenanceMargin: number | null;
-  /** What new positions and withdrawals must leave covered. */
-  stressMargin: number | null;
   available: number | null;
   /** What the account is called to cover, null for nothing. */
   call: { amount: number; dueMs: number; missed: boolean } | null;
@@ -166,7 +164,6 @@ export function parseBalance(raw: Wire): Balance | null {
     })),
     initialMargin: num(raw.initial_margin),
     maintenanceMargin: num(raw.maintenance_margin),
-    stressMargin: num(raw.stress_margin),
     available: num(raw.available_funds),
     call: parseCall(raw.margin_call),
   };

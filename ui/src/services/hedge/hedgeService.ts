@@ -1,5 +1,4 @@
 import type { Side } from '../account/records';
-import { stressedMargin } from '../account/stressedMargin';
 import type { Instrument } from '../instruments/Instrument';
 import { fromTicks, toTicks } from '../instruments/ticks';
 import type { RpcClient } from '../rpc/RpcClient';
@@ -110,7 +109,7 @@ export function createHedgeService(rpc: RpcClient) {
     },
 
     async deposit(orders: HedgeOrder[]): Promise<Deposit | null> {
-      const answer = await stressedMargin(rpc, orders.map(legOf));
+      const answer = await rpc.call<Wire>('private/calx.what_if', { orders: orders.map(legOf) });
       const currency = orders[0]?.instrument.settlementCurrency;
       const money = rows(answer.currencies).find((row) => row.currency === currency);
       const [added, left] = [num(money?.added), num(money?.available_funds)];

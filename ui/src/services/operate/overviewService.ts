@@ -53,10 +53,10 @@ export interface ProcessRow {
   connections: number | null;
 }
 
-/** The exchange's own `margin_used` leaves collateral out. */
+/** How near a margin call is. The exchange's own `margin_used` leaves collateral out. */
 function usedOf(raw: Wire): number | null {
   const balance = parseBalance(raw);
-  return balance && marginUsed(balance);
+  return balance && marginUsed({ ...balance, initialMargin: balance.maintenanceMargin });
 }
 
 /** Looks up the names and bank accounts behind the log's ids. Without the identity service an id stands for itself. */
@@ -75,7 +75,7 @@ export const createOverviewService = (rpc: RpcClient) => ({
       name: str(raw.username) ?? '',
       currency: str(raw.currency) ?? '',
       equity: num(raw.equity),
-      requirement: num(raw.initial_margin),
+      requirement: num(raw.maintenance_margin),
       used: usedOf(raw),
       stopped: raw.kill_switch === true,
       call: isWire(raw.margin_call)

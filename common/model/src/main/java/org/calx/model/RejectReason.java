@@ -90,8 +90,8 @@ public enum RejectReason {
     NO_RISK_ARRAY("The instrument has no risk array, so its margin cannot be computed."),
     /** The account's equity does not cover its margin requirement with this order. */
     INSUFFICIENT_MARGIN("The account's equity does not cover its margin requirement with this order."),
-    /** The account's free equity or cash does not cover the withdrawal. */
-    INSUFFICIENT_CASH("The account's free equity or cash does not cover the withdrawal."),
+    /** The account's cash beyond its margin does not cover the amount. */
+    INSUFFICIENT_CASH("The account's cash beyond its margin does not cover the amount."),
     /** The sender must sign its commands, and this command is unsigned. */
     SIGNATURE_MISSING("The sender must sign its commands, and this command is unsigned."),
     /** The signature does not match the command and the sender's key. */

@@ -3,20 +3,27 @@ package org.calx.view.internal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.calx.model.Currency;
 
 /**
  * What a statement shows beside an account's cash.
  *
  * @param moves the date's entries in which a service has held, released or paid the account's cash, or has paid the account
  * @param purposes what those are for, by journal id. The log does not have this, so only a running service can add it.
+ * @param initialMarginMicros what margin withholds at the end of the date
  */
-public record HeldMoney(List<HeldCash> parts, List<ServiceMove> moves, Map<Long, Purpose> purposes) {
+public record HeldMoney(
+        List<HeldCash> parts,
+        List<ServiceMove> moves,
+        Map<Long, Purpose> purposes,
+        Map<Currency, Long> initialMarginMicros) {
     /** Nothing beside cash. */
-    public static final HeldMoney NONE = new HeldMoney(List.of(), List.of(), Map.of());
+    public static final HeldMoney NONE = new HeldMoney(List.of(), List.of(), Map.of(), Map.of());
 
     /** The same with more tables. */
     public HeldMoney with(List<HeldCash> more) {
-        return new HeldMoney(Stream.concat(parts.stream(), more.stream()).toList(), moves, purposes);
+        return new HeldMoney(
+                Stream.concat(parts.stream(), more.stream()).toList(), moves, purposes, initialMarginMicros);
     }
 
     /**

@@ -27,6 +27,15 @@ record AccountStress(AccountView account, Hypothesis hypothesis, AccountMargin m
         return backing().stressMicros(currency, productsMicros);
     }
 
+    /** That of one instrument without the others, and before guarantees. */
+    long micros(InstrumentView instrument) {
+        return isStressed(instrument) ? micros(instrument.product, List.of(instrument)) : 0;
+    }
+
+    private boolean isStressed(InstrumentView instrument) {
+        return instrument.product.stressMargin().isOn() && !instrument.isExpired() && margin.counts(instrument);
+    }
+
     /** The requirement, from the sum of the products' scanned margins. */
     long marginMicros(Currency currency, long scannedMicros) {
         return marginMicros(currency, scannedMicros, Map.of());
@@ -88,10 +97,7 @@ record AccountStress(AccountView account, Hypothesis hypothesis, AccountMargin m
                 .distinct()
                 .flatMap(each -> each.legs().isEmpty() ? Stream.of(each) : each.legs().stream())
                 .distinct()
-                .filter(each -> each.product.spec.currency() == currency
-                        && each.product.stressMargin().isOn()
-                        && !each.isExpired()
-                        && margin.counts(each))
+                .filter(each -> each.product.spec.currency() == currency && isStressed(each))
                 .collect(Collectors.groupingBy(each -> each.product));
     }
 

@@ -1,5 +1,7 @@
 package org.calx.view.margin;
 
+import java.util.List;
+import java.util.Map;
 import org.calx.margin.internal.StressLoss;
 import org.calx.model.Currency;
 import org.calx.model.CurvePrice;
@@ -22,7 +24,20 @@ public final class Withdrawable {
         return Math.max(account.requirementMicros(currency), stressMicros(account, currency));
     }
 
-    /** The same where the larger of margin and stress margin is known. */
+    /** The initial margin of one position if the account had no other and no orders; 0 while its risk is unknown. */
+    public static long aloneInitialMicros(AccountView account, InstrumentView instrument) {
+        Hypothesis alone = new Hypothesis(
+                false, Map.of(instrument, account.position(instrument).lots()), List.of());
+        try {
+            long stressMicros =
+                    new AccountMargin(account, null, alone, 0).stress().micros(instrument);
+            return Math.max(AccountMargin.aloneMicros(account, instrument), stressMicros);
+        } catch (UnknownRiskException | ArithmeticException _) {
+            return 0;
+        }
+    }
+
+    /** The withdrawable cash where the larger of margin and stress margin is known. */
     public static long micros(AccountView account, Currency currency, long requiredMicros) {
         long dueMicros = account.balanceMicros(currency) - account.deferred().heldMicros(currency);
         long spareMicros = account.coverMicros(currency) - requiredMicros - reviewMicros(account, currency);

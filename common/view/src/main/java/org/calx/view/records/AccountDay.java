@@ -22,7 +22,7 @@ import org.calx.view.ProductView;
 import org.calx.view.SideView;
 import org.calx.view.Transaction;
 import org.calx.view.TransactionRows;
-import org.calx.view.margin.AccountMargin;
+import org.calx.view.margin.Withdrawable;
 
 /** What is collected for one account's statement while the events pass. */
 final class AccountDay {
@@ -43,6 +43,7 @@ final class AccountDay {
     private final Map<Integer, Result> monthResults = new LinkedHashMap<>();
 
     private final Map<Integer, List<HeldPosition>> positions = new TreeMap<>();
+    final Map<Currency, Long> initialMarginMicros = new EnumMap<>(Currency.class);
     final ClearingDetails details = new ClearingDetails(
             new EnumMap<>(Currency.class),
             new EnumMap<>(Currency.class),
@@ -112,6 +113,9 @@ final class AccountDay {
     void hold(MarketView market) {
         for (Currency currency : Currency.values()) {
             details.marginMicros().put(currency, account.requirementMicros(currency));
+            if (account.has(currency)) {
+                initialMarginMicros.put(currency, Withdrawable.requiredMicros(account, currency));
+            }
             details.collateralMicros().put(currency, account.coverMicros(currency) - account.equityMicros(currency));
         }
         for (PositionView position : account.positions()) {
@@ -119,7 +123,7 @@ final class AccountDay {
                     && position.instrument().product.market == market) {
                 positions.put(position.instrument().spec.instrumentId(), rows(position));
                 details.positionMarginMicros()
-                        .put(position.instrument(), AccountMargin.aloneMicros(account, position.instrument()));
+                        .put(position.instrument(), Withdrawable.aloneInitialMicros(account, position.instrument()));
             }
         }
     }

@@ -241,7 +241,11 @@ public final class StatementReader implements EventReader, AutoCloseable {
         int accountId = statement.account().accountId;
         List<HeldCash> parts = new ArrayList<>(heldMoves.of(accountId));
         parts.addAll(setAside.of(accountId));
-        return new HeldMoney(List.copyOf(parts), heldMoves.moves(accountId), Map.of());
+        return new HeldMoney(
+                List.copyOf(parts),
+                heldMoves.moves(accountId),
+                Map.of(),
+                Map.copyOf(of(statement.account()).initialMarginMicros));
     }
 
     /** Whether the events have begun before the date's month or the earlier totals' end, so that earlier ones would change nothing. */

@@ -116,11 +116,8 @@ final class AccountQueries {
         }
     }
 
-    /** As {@code available_funds}: stress margin uses the excess up, but only a margin shortfall makes it negative. */
+    /** As {@code available_funds}: the cover beyond the initial margin. */
     private static long excessMicros(AccountView account, Currency currency) {
-        long coverMicros = account.coverMicros(currency);
-        return Math.min(
-                coverMicros - account.requirementMicros(currency),
-                Math.max(0, coverMicros - Withdrawable.stressMicros(account, currency)));
+        return account.coverMicros(currency) - Withdrawable.requiredMicros(account, currency);
     }
 }

@@ -35,10 +35,12 @@ final class AccountTypes {
                     "The long lots, then the short ones, if the position mode is `long_short`. All other fields are net.")
             Optional<List<PositionSide>> sides,
 
-            @Field(value = "The margin of this position if the account had no other and no orders.", unit = Units.MONEY)
+            @Field(
+                    value = "The initial margin of this position if the account had no other and no orders.",
+                    unit = Units.MONEY)
             BigDecimal initialMargin,
 
-            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            @Field(value = "Its maintenance margin, likewise.", unit = Units.MONEY)
             BigDecimal maintenanceMargin,
 
             @Field(value = "Average cost of the open lots.", unit = Units.PRICE)
@@ -120,21 +122,22 @@ final class AccountTypes {
             @Field(value = "Equity plus the value of collateral.", unit = Units.MONEY)
             BigDecimal marginBalance,
 
-            @Field(value = "The margin requirement, open orders included.", unit = Units.MONEY)
+            @Field(
+                    value =
+                            "What new positions and withdrawals must leave covered, with open orders and stress margin.",
+                    unit = Units.MONEY)
             BigDecimal initialMargin,
 
-            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            @Field(value = "The margin balance below which a margin call comes, with open orders.", unit = Units.MONEY)
             BigDecimal maintenanceMargin,
 
             @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
             BigDecimal projectedInitialMargin,
 
-            @Field(value = "Same as `initial_margin`.", unit = Units.MONEY)
+            @Field(value = "Same as `maintenance_margin`.", unit = Units.MONEY)
             BigDecimal projectedMaintenanceMargin,
 
-            @Field(
-                    value = "Margin balance less the requirement. A larger stress margin lowers it, but not below 0.",
-                    unit = Units.MONEY)
+            @Field(value = "Margin balance less initial margin; negative if that is not covered.", unit = Units.MONEY)
             BigDecimal availableFunds,
 
             @Field(

@@ -103,8 +103,7 @@ final class MarginTypes {
             BigDecimal added,
 
             @Field(
-                    value =
-                            "Margin balance less the requirement afterwards. A larger stress margin lowers it, but not below 0.",
+                    value = "Margin balance less initial margin afterwards; negative if that is not covered.",
                     unit = Units.MONEY)
             BigDecimal availableFunds,
 

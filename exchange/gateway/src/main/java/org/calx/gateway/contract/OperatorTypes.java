@@ -55,7 +55,7 @@ final class OperatorTypes {
             @JsonUnwrapped Balances balances,
 
             @Field(
-                    value = "Requirement relative to equity; null if there is no equity.",
+                    value = "Maintenance margin relative to equity; null if there is no equity.",
                     unit = Units.FRACTION,
                     nullable = true)
             BigDecimal marginUsed,

@@ -29,15 +29,14 @@ public final class AccountShape {
     /** An account's position; {@code size} is lots, negative when short. */
     public static ObjectNode position(AccountView account, PositionView position) {
         InstrumentView instrument = position.instrument();
-        BigDecimal margin = Json.micros(AccountMargin.aloneMicros(account, instrument));
         ObjectNode json = Json.object()
                 .put("instrument_name", instrument.spec.symbol())
                 .put("kind", instrument.kind())
                 .put("direction", direction(position.lots()))
                 .put("size", position.lots())
                 .put("size_currency", position.units())
-                .put("initial_margin", margin)
-                .put("maintenance_margin", margin)
+                .put("initial_margin", Json.micros(Withdrawable.aloneInitialMicros(account, instrument)))
+                .put("maintenance_margin", Json.micros(AccountMargin.aloneMicros(account, instrument)))
                 .put("average_entry_price", Json.micros(position.averagePriceMicros()))
                 .put("average_price", Json.micros(position.sessionPriceMicros()))
                 .put("mark_price", Json.micros(instrument.markMicros()))
@@ -109,8 +108,8 @@ public final class AccountShape {
     }
 
     /**
-     * An account's money in one currency. Equity is cash plus the floating result of positions; there is one requirement,
-     * told as initial and as maintenance margin, and the margin call that stands.
+     * An account's money in one currency. Equity is cash plus the floating result of positions. New risk and withdrawals
+     * must leave the initial margin covered, and a margin call comes below the maintenance margin.
      */
     public static ObjectNode summary(AccountView account, Currency currency) {
         ObjectNode json = summary(
@@ -154,12 +153,14 @@ public final class AccountShape {
 
     /** The same with its stress margin. */
     public static ObjectNode summary(AccountView account, Currency currency, long requirement, long stressMicros) {
+        long initialMicros = Math.max(requirement, stressMicros);
         ObjectNode json = summary(
                 currency.name(),
                 account.balanceMicros(currency),
-                Withdrawable.micros(account, currency, Math.max(requirement, stressMicros)),
+                Withdrawable.micros(account, currency, initialMicros),
                 account.floatingMicros(currency),
                 account.coverMicros(currency) - account.equityMicros(currency),
+                initialMicros,
                 requirement,
                 account.optionValueMicros(currency));
         Backing backing = account.cover().backing();
@@ -170,12 +171,12 @@ public final class AccountShape {
         if (securedMicros > 0) {
             json.put("secured_gain", Json.micros(securedMicros));
         }
-        return MarginShape.addStress(json, account.coverMicros(currency), requirement, stressMicros);
+        return MarginShape.addStress(json, stressMicros);
     }
 
     /** The summary in something that nothing settles in, such as a product's code: there is no money in it. */
     public static ObjectNode emptySummary(String currency) {
-        return summary(currency, 0, 0, 0, 0, 0, 0);
+        return summary(currency, 0, 0, 0, 0, 0, 0, 0);
     }
 
     private static ObjectNode summary(
@@ -184,21 +185,22 @@ public final class AccountShape {
             long withdrawable,
             long floating,
             long collateral,
-            long requirement,
+            long initial,
+            long maintenance,
             long optionsValue) {
         long equity = Math.addExact(balance, floating);
         long cover = Math.addExact(equity, collateral);
-        long available = Math.subtractExact(cover, requirement);
+        long available = Math.subtractExact(cover, initial);
 
         return Json.object()
                 .put("currency", currency)
                 .put("balance", Json.micros(balance))
                 .put("equity", Json.micros(equity))
                 .put("margin_balance", Json.micros(cover))
-                .put("initial_margin", Json.micros(requirement))
-                .put("maintenance_margin", Json.micros(requirement))
-                .put("projected_initial_margin", Json.micros(requirement))
-                .put("projected_maintenance_margin", Json.micros(requirement))
+                .put("initial_margin", Json.micros(initial))
+                .put("maintenance_margin", Json.micros(maintenance))
+                .put("projected_initial_margin", Json.micros(initial))
+                .put("projected_maintenance_margin", Json.micros(maintenance))
                 .put("available_funds", Json.micros(available))
                 .put("available_withdrawal_funds", Json.micros(withdrawable))
                 .put("session_upl", Json.micros(floating))

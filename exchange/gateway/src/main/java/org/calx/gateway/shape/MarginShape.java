@@ -50,18 +50,13 @@ public final class MarginShape {
                 .put("requirement_before", Json.micros(beforeMicros))
                 .put("requirement", Json.micros(afterMicros))
                 .put("added", Json.micros(Math.subtractExact(afterMicros, beforeMicros)))
-                .put("available_funds", Json.micros(Math.subtractExact(cover, afterMicros)))
+                .put("available_funds", Json.micros(Math.subtractExact(cover, Math.max(afterMicros, stressMicros))))
                 .put("accepted", passesStress && (afterMicros <= beforeMicros || afterMicros <= cover));
-        return addStress(json, cover, afterMicros, stressMicros);
+        return addStress(json, stressMicros);
     }
 
-    /** Stress margin uses up available funds, but only a margin shortfall makes them negative. */
-    static ObjectNode addStress(ObjectNode json, long coverMicros, long requirementMicros, long stressMicros) {
-        long availableMicros = Math.min(coverMicros - requirementMicros, Math.max(0, coverMicros - stressMicros));
-        return stressMicros == 0
-                ? json
-                : json.put("stress_margin", Json.micros(stressMicros))
-                        .put("available_funds", Json.micros(availableMicros));
+    static ObjectNode addStress(ObjectNode json, long stressMicros) {
+        return stressMicros == 0 ? json : json.put("stress_margin", Json.micros(stressMicros));
     }
 
     /** One product: components, active scenario, and the loss in each row. */

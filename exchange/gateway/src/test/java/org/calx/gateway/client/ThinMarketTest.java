@@ -2,6 +2,7 @@ package org.calx.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.calx.api.client.OrderRequest;
 import org.calx.model.Currency;
 import org.calx.model.CurvePrice;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -73,9 +75,31 @@ class ThinMarketTest {
         ask("private/buy", order(156));
         JsonNode summary = client.call("private/get_account_summary", "{\"currency\":\"USD\"}")
                 .get("result");
+        assertThat(summary.get("initial_margin").decimalValue()).isEqualByComparingTo("99879");
         assertThat(summary.get("stress_margin").decimalValue()).isEqualByComparingTo("99879");
         assertThat(summary.get("available_funds").decimalValue()).isEqualByComparingTo("121");
         assertThat(summary.get("available_withdrawal_funds").decimalValue()).isEqualByComparingTo("121");
+    }
+
+    /** A lot is stressed by 730 x 2.50 x 35 % = 638.75, and its risk array loses at most 219. */
+    @ParameterizedTest
+    @CsvSource({"5, 3193.75, 1095, 96798.75", "200, 127750, 43800, -28050"})
+    void theInitialMarginIsWhatIsWithheld(int lots, String initial, String maintenance, String available) {
+        venue.makerOrder(Side.BUY, 250, lots);
+        ask("private/sell", order(lots));
+        venue.done(venue.operator.setStressMargin(1, 3_500, 3_500, 0));
+        venue.awaitGateway();
+
+        JsonNode summary = client.result("private/get_account_summary", "{\"currency\":\"USD\"}");
+        JsonNode simulated = client.result("private/simulate_portfolio", "{\"currency\":\"USD\"}");
+        JsonNode whatIf = client.result("private/calx.what_if", "{}").at("/currencies/0");
+        for (JsonNode shown : List.of(summary, simulated, ask("private/get_position", ""))) {
+            assertThat(shown.get("initial_margin").decimalValue()).isEqualByComparingTo(initial);
+            assertThat(shown.get("maintenance_margin").decimalValue()).isEqualByComparingTo(maintenance);
+        }
+        for (JsonNode shown : List.of(summary, simulated, whatIf)) {
+            assertThat(shown.get("available_funds").decimalValue()).isEqualByComparingTo(available);
+        }
     }
 
     @ParameterizedTest

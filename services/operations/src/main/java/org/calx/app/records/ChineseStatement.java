@@ -22,6 +22,7 @@ import org.calx.view.records.StatementLine;
 public final class ChineseStatement {
     private final Statement statement;
     private final ClearingDetails details;
+    private final HeldMoney held;
     private final CashStatement cash;
     private final Consumer<String> out;
     private final TextTable trades = new TextTable(ChineseLayout.TRADES.size(), 3);
@@ -31,22 +32,28 @@ public final class ChineseStatement {
     private final List<Conversion> conversions = new ArrayList<>();
     private long closedMicros;
 
-    private ChineseStatement(Statement statement, ClearingDetails details, CashStatement cash, Consumer<String> out) {
+    private ChineseStatement(
+            Statement statement, ClearingDetails details, HeldMoney held, CashStatement cash, Consumer<String> out) {
         this.statement = statement;
         this.details = details;
+        this.held = held;
         this.cash = cash;
         this.out = out;
     }
 
     /** Emits the statement line by line, one currency after another, and then the account's money outside its cash. */
     public static void lines(Statement statement, ClearingDetails details, HeldMoney held, Consumer<String> out) {
-        lines(statement, details, out);
+        cashLines(statement, details, held, out);
         HeldWords words = new HeldWords(held, true);
         held.parts().forEach(part -> StatementText.table(StatementText.held(part, words), 3, out));
     }
 
     /** The same with cash alone. */
     public static void lines(Statement statement, ClearingDetails details, Consumer<String> out) {
+        cashLines(statement, details, HeldMoney.NONE, out);
+    }
+
+    private static void cashLines(Statement statement, ClearingDetails details, HeldMoney money, Consumer<String> out) {
         ChineseLayout.heading(
                         statement.hasEnded(),
                         Integer.toString(statement.account().accountId),
@@ -62,7 +69,7 @@ public final class ChineseStatement {
                         .filter(cash -> cash.currency() == currency)
                         .findFirst()
                         .orElseGet(() -> new CashStatement(currency, 0, List.of(), 0)))
-                .forEach(cash -> new ChineseStatement(statement, details, cash, out).write());
+                .forEach(cash -> new ChineseStatement(statement, details, money, cash, out).write());
     }
 
     /** Reads all lines, which may be too many for the heap, and passes on each trade with what it has closed. */
@@ -144,7 +151,8 @@ public final class ChineseStatement {
         long premiumCents = cents(JournalKind.PREMIUM);
         long feeCents = cents(JournalKind.TRADING_FEE) + cents(JournalKind.SETTLEMENT_FEE);
         long collateralCents = StatementLine.cents(details.collateralMicros().getOrDefault(cash.currency(), 0L));
-        long marginCents = StatementLine.cents(details.marginMicros().getOrDefault(cash.currency(), 0L));
+        long maintenanceMicros = details.marginMicros().getOrDefault(cash.currency(), 0L);
+        long initialMicros = held.initialMarginMicros().getOrDefault(cash.currency(), maintenanceMicros);
         long fundCents = cents(JournalKind.FUND_CONTRIBUTION);
         return ChineseLayout.funds(
                 new ChineseLayout.Cash(
@@ -158,7 +166,8 @@ public final class ChineseStatement {
                         closingCents),
                 "质押金",
                 collateralCents,
-                marginCents,
+                StatementLine.cents(initialMicros),
+                StatementLine.cents(maintenanceMicros),
                 0);
     }
 

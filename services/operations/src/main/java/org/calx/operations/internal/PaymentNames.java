@@ -69,7 +69,7 @@ public final class PaymentNames {
                 .forEach((senderId, moves) -> moves.stream()
                         .gather(Gatherers.windowFixed(MAX_MOVES_PER_CALL))
                         .forEach(some -> ask(senderId, some, purposes)));
-        return new HeldMoney(money.parts(), money.moves(), purposes);
+        return new HeldMoney(money.parts(), money.moves(), purposes, money.initialMarginMicros());
     }
 
     private void ask(int senderId, List<ServiceMove> moves, Map<Long, Purpose> purposes) {

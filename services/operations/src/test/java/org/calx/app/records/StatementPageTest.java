@@ -137,6 +137,26 @@ class StatementPageTest {
                 .contains("违约基金收支 -1400.00", "其他收支 0.00", "缴存及退还 1400.00", "当日余额 1400.00");
     }
 
+    /** Five lots of 730 hours at 2.50, with a stress of 35 % and a scan range of 0.30. */
+    @Test
+    void theChineseStatementShowsBothMargins() {
+        int monday = day("2027-01-04");
+        at("2027-01-04T10:00:00Z");
+        done(client.listInstrument(
+                new InstrumentSpec(JANUARY, "JAN", 1, monday, monday + 27, monday + 25, UNITS, 2_500_000)));
+        done(client.setRiskArray(JANUARY, 1, ScenarioArray.ofFuture(300_000L * UNITS)));
+        trade(JANUARY, Side.BUY, 250, 5);
+        done(client.setMark(JANUARY, 2_500_000));
+        done(client.setStressMargin(1, 3_500, 3_500, 0));
+
+        StatementReader reader = read("ai-lab", monday, 0);
+        Statement statement = reader.finish();
+        List<String> lines = new ArrayList<>();
+        ChineseStatement.lines(statement, reader.details(statement), reader.heldMoney(statement), lines::add);
+        assertThat(String.join("\n", lines).replaceAll(" +", " "))
+                .contains("保证金占用 3193.75", "维持保证金 1095.00", "应追加资金 0.00");
+    }
+
     /** The forward is that of docs/rulebook/delivery.md: 480 of prepayment, and two bonds of 96. */
     @Test
     void moneyOutsideCashIsCarriedFromDayToDay() throws IOException {

@@ -63,11 +63,8 @@ record Balances(VenueMirror venue, AccountView account, Currency currency) {
         return pledgedMicros + account.fundPartMicros(currency);
     }
 
-    /** Stress margin uses up what is free, but its shortfall is not owed. */
     private long marginMicros() {
-        return Math.max(
-                account.requirementMicros(currency),
-                Math.min(Withdrawable.stressMicros(account, currency), account.coverMicros(currency)));
+        return Withdrawable.requiredMicros(account, currency);
     }
 
     /** The parts that add up to {@link #totalMicros}. */

@@ -136,7 +136,7 @@ final class Rehearsal {
                 .as("the third customer trades with the house maker")
                 .isTrue();
         margins.add(call(customers.getFirst(), "private/get_account_summary", Map.of("currency", "USD"))
-                .path("initial_margin")
+                .path("maintenance_margin")
                 .decimalValue());
 
         operate("clock", "--set", date + "T21:05:00Z", "--hold", "--wait");

@@ -303,8 +303,10 @@ class OneRequirementTest {
         JsonNode shown = whatIf(name, lots);
         order(hedger, name, lots);
         assertThat(shown.get("accepted").asBoolean()).isTrue();
-        assertThat(money(hedger, "initial_margin"))
+        assertThat(money(hedger, "maintenance_margin"))
                 .isEqualTo(shown.get("requirement").asDouble());
+        assertThat(money(hedger, "margin_balance") - money(hedger, "initial_margin"))
+                .isCloseTo(money(hedger, "available_funds"), within(1e-6));
         order(dealer, name, -lots);
         venue.runFor(Duration.ofSeconds(1));
     }

@@ -177,7 +177,12 @@ final class ChineseText {
                 0,
                 cents(closingMicros));
         return ChineseLayout.funds(
-                        cash, "期权市值", cents(optionMicros), cents(balance.marginMicros()), cents(creditMicros))
+                        cash,
+                        "期权市值",
+                        cents(optionMicros),
+                        cents(balance.marginMicros()),
+                        cents(balance.marginMicros()),
+                        cents(creditMicros))
                 .stream()
                 .filter(row -> !row.contains(ChineseLayout.FUND_PAYMENTS));
     }

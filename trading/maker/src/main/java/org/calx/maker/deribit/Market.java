@@ -195,7 +195,7 @@ final class Market {
 
     void setMoney(Funds summary) {
         fundsMicros = summary.marginBalanceMicros();
-        marginMicros = summary.marginMicros();
+        marginMicros = summary.marginMicros(isCalx());
         equityMicros = summary.valueMicros(isCalx());
     }
 

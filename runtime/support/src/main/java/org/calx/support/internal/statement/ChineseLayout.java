@@ -55,10 +55,12 @@ public final class ChineseLayout {
      * The rows from the previous balance to the margin call.
      *
      * @param assetName of what counts in equity besides cash
+     * @param marginCents the initial margin, which is not available
+     * @param maintenanceCents the level of a margin call
      * @param creditCents what covers margin besides equity
      */
     public static List<List<String>> funds(
-            Cash cash, String assetName, long assetCents, long marginCents, long creditCents) {
+            Cash cash, String assetName, long assetCents, long marginCents, long maintenanceCents, long creditCents) {
         long equityCents = cash.closingCents() + assetCents;
         long freeCents = equityCents + creditCents - marginCents;
         List<List<String>> rows = new ArrayList<>(List.of(
@@ -74,6 +76,9 @@ public final class ChineseLayout {
                 figure(assetName, assetCents),
                 figure("客户权益", equityCents),
                 figure("保证金占用", marginCents)));
+        if (maintenanceCents != marginCents) {
+            rows.add(figure("维持保证金", maintenanceCents));
+        }
         if (creditCents != 0) {
             rows.add(figure("信用额度", creditCents));
         }
@@ -82,11 +87,11 @@ public final class ChineseLayout {
                 "风险度",
                 equityCents <= 0
                         ? "-"
-                        : BigDecimal.valueOf(marginCents)
+                        : BigDecimal.valueOf(maintenanceCents)
                                         .multiply(PERCENT)
                                         .divide(BigDecimal.valueOf(equityCents), 2, RoundingMode.HALF_UP)
                                 + "%"));
-        rows.add(figure("应追加资金", Math.max(0, -freeCents)));
+        rows.add(figure("应追加资金", Math.max(0, maintenanceCents - equityCents - creditCents)));
         return rows;
     }
 

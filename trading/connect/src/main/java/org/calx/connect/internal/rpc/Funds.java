@@ -21,8 +21,9 @@ public record Funds(JsonNode row) implements Row {
         return micros("margin_balance");
     }
 
-    public long marginMicros() {
-        return micros("initial_margin");
+    /** The margin that a maker's limits watch. At a gateway it is the level of a call, as on the venue's own stream. */
+    public long marginMicros(boolean isCalx) {
+        return micros(isCalx ? "maintenance_margin" : "initial_margin");
     }
 
     public long availableMicros() {

@@ -87,7 +87,9 @@ final class DefaultDesk implements Check {
             daysInDefault.remove(customer);
             if (isLastDay) {
                 world.bank()
-                        .deposit(customer, decimal(summary, "available_funds").negate());
+                        .deposit(
+                                customer,
+                                decimal(summary, "maintenance_margin").subtract(decimal(summary, "margin_balance")));
             } else if (is(summary, "margin_call/missed", true) && random.nextInt(MAX_DAYS) == 0) {
                 auction(customer);
             }

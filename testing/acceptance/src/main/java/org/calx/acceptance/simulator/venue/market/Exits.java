@@ -105,7 +105,7 @@ record Exits(Board board) {
                                         Board.order(turn.as(writer), option, -Math.abs(lots), price, Board.IMMEDIATE));
                     } else if (lacksFunds(call)
                             && isOutright(turn, position)
-                            && micros(before, "equity") - micros(before, "initial_margin") > 2 * premium) {
+                            && micros(before, "equity") - micros(before, "maintenance_margin") > 2 * premium) {
                         turn.world()
                                 .violate(
                                         Promise.WAY_OUT,

@@ -168,7 +168,8 @@ final class HouseCustomers {
                         holder -> holder.customer.hasLeft() || world.incidents().erased(Incident.VENUE, holder.since));
                 for (Holder holder : holders) {
                     JsonNode summary = holder.customer.summary();
-                    if (summary.hasNonNull("margin_call") || micros(summary, "available_funds") < 0) {
+                    if (summary.hasNonNull("margin_call")
+                            || micros(summary, "margin_balance") < micros(summary, "maintenance_margin")) {
                         world.violate(
                                 Promise.QUOTE_IS_KEPT, "capped-hedge", holder.customer + " lacks cash: " + summary);
                     }

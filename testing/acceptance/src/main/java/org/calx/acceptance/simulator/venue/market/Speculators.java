@@ -9,6 +9,7 @@ import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
+import tools.jackson.databind.JsonNode;
 
 /** Customers who know the coming prices, hold as much as they may, or miss their margin calls. */
 record Speculators(Board board) {
@@ -86,13 +87,10 @@ record Speculators(Board board) {
     private void meetCalls(Turn turn) {
         for (Customer customer : turn.world().customers()) {
             if (customer.isPresent() && !isCareless(customer)) {
-                turn.world()
-                        .bank()
-                        .deposit(
-                                customer,
-                                customer.money("available_funds")
-                                        .multiply(BigDecimal.TWO)
-                                        .negate());
+                JsonNode summary = customer.summary();
+                BigDecimal missing = Fields.decimal(summary, "maintenance_margin")
+                        .subtract(Fields.decimal(summary, "margin_balance"));
+                turn.world().bank().deposit(customer, missing.multiply(BigDecimal.TWO));
             }
         }
     }
