@@ -2,8 +2,11 @@ package org.calx.supervision.customer;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -27,7 +30,9 @@ public final class AccountRules {
         WITHDRAWAL,
         TRADING,
         SIGN_IN,
-        NEW_KEY
+        NEW_KEY,
+        /** What deals at the venue have paid on one day, such as loans, rent and gains. */
+        INCOME
     }
 
     /**
@@ -78,7 +83,7 @@ public final class AccountRules {
     private void withdrawal(boolean toThirdParty) {
         structuring();
         long in = sum(Kind.DEPOSIT);
-        long out = sum(Kind.WITHDRAWAL) + act.micros;
+        long out = withdrawnDepositsMicros();
         if (in >= levelMicros && out >= in / 10 * 8 && sum(Kind.TRADING) < in / 10) {
             findings.add(new Finding(
                     "pass_through",
@@ -109,11 +114,45 @@ public final class AccountRules {
         }
     }
 
+    /** The part of the week's withdrawals that no income explains. Income leaves first, and only once. */
+    private long withdrawnDepositsMicros() {
+        List<Act> flows = new ArrayList<>(recent(Kind.INCOME, MEMORY).toList());
+        flows.addAll(recent(Kind.WITHDRAWAL, MEMORY)
+                .sorted(Comparator.comparingLong(Act::timeNs))
+                .toList());
+        flows.add(act);
+        // Income is summed by day, and the stable sort keeps it before that day's withdrawals.
+        flows.sort(Comparator.comparingLong(flow -> TimeUnit.NANOSECONDS.toDays(flow.timeNs)));
+
+        long incomeMicros = 0;
+        long withdrawnMicros = 0;
+        for (Act flow : flows) {
+            if (flow.kind == Kind.INCOME) {
+                incomeMicros += flow.micros;
+                continue;
+            }
+            long explainedMicros = Math.min(incomeMicros, flow.micros);
+            incomeMicros -= explainedMicros;
+            if (act.timeNs - flow.timeNs <= WINDOW.toNanos()) {
+                withdrawnMicros += flow.micros - explainedMicros;
+            }
+        }
+        return withdrawnMicros;
+    }
+
+    /** Income arrives without its owner, so it is no activity. */
+    private boolean isDormant() {
+        OptionalLong lastNs = earlier.stream()
+                .filter(each -> each.kind != Kind.INCOME)
+                .mapToLong(Act::timeNs)
+                .max();
+        return lastNs.isPresent() && act.timeNs - lastNs.getAsLong() >= DORMANT.toNanos();
+    }
+
     private void signIn() {
         if (recent(Kind.SIGN_IN, Duration.ofMinutes(10)).count() + 1 >= SIGN_IN_BURST) {
             findings.add(new Finding("unusual_sign_in", SIGN_IN_BURST + " sign-ins within ten minutes.", false));
-        } else if (!earlier.isEmpty()
-                && earlier.stream().allMatch(each -> act.timeNs - each.timeNs >= DORMANT.toNanos())) {
+        } else if (isDormant()) {
             findings.add(new Finding(
                     "unusual_sign_in", "The first activity after " + DORMANT.toDays() + " days or more.", false));
         }

@@ -1,7 +1,9 @@
 package org.calx.supervision.service;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.event.ExchangeEvent.AccountLiquidated;
 import org.calx.api.event.ExchangeEvent.ApiKeyRegistered;
@@ -28,9 +30,23 @@ final class Payments {
     private static final long DAY_NS = Duration.ofDays(1).toNanos();
     private static final int MAX_HISTORY = 2_000;
 
+    /** What deals at the venue pay. Released holds and transfers between an owner's accounts only move deposits about. */
+    private static final Set<JournalKind> INCOME = EnumSet.of(
+            JournalKind.HOLD_PAYMENT,
+            JournalKind.VARIATION,
+            JournalKind.FINAL_SETTLEMENT,
+            JournalKind.PREMIUM,
+            JournalKind.FUNDING,
+            JournalKind.INTEREST,
+            JournalKind.COMMISSION,
+            JournalKind.AUCTION_PAYMENT,
+            JournalKind.DELIVERY_PAYMENT,
+            JournalKind.DELIVERY_DAMAGES);
+
     private final Desk desk;
     private final PayeeCheck payees;
-    private final TradedValues tradedValues = new TradedValues();
+    private final DailySums tradedValues = new DailySums(AccountRules.Kind.TRADING);
+    private final DailySums income = new DailySums(AccountRules.Kind.INCOME);
     private String sessionKey = "";
 
     Payments(Desk desk, PayeeCheck payees) {
@@ -50,6 +66,9 @@ final class Payments {
                         new AccountRules.Act(
                                 AccountRules.Kind.DEPOSIT, timeNs, e.currency().name(), e.amountMicros(), ""),
                         false);
+            case Posted e
+            when INCOME.contains(e.kind()) && e.creditAccountId() > 0 ->
+                income.add(t, e.creditAccountId(), e.currency(), timeNs, e.amountMicros());
             case WithdrawalChanged e
             when e.status() == WithdrawalStatus.REQUESTED ->
                 act(
