@@ -15,6 +15,7 @@ import numpy as np
 DAYS = np.arange(np.datetime64("2026-06-01"), np.datetime64("2026-07-01"))
 IDS = {"gpt-oss-120b", "gpt-oss-120b-maas", "openai-gpt-oss-120b", "databricks-gpt-oss-120b", "openai.gpt-oss-120b-1:0"}
 GATEWAYS = "openrouter vercel kilo helicone llmgateway fastrouter huggingface cloudflare-ai-gateway"
+IN_EUROS = {"scaleway", "cortecs"}
 RENTERS = 10
 RENTAL_WEIGHT = (RENTERS - 5) / 10
 Prices = dict[str, float]
@@ -37,7 +38,7 @@ def catalogue(day: str) -> dict[str, Any]:
 def token_prices(sellers: dict[str, Any]) -> Prices:
     """Each seller's accepted price. None of them doubled or halved in June."""
     prices: Prices = {}
-    for seller in sellers.keys() - GATEWAYS.split():
+    for seller in sellers.keys() - GATEWAYS.split() - IN_EUROS:
         for name, offer in sellers[seller]["models"].items():
             if name.split("/")[-1] in IDS and offer.get("cost", {}).get("input") and "status" not in offer:
                 blend = 0.75 * offer["cost"]["input"] + 0.25 * offer["cost"]["output"]

@@ -38,7 +38,9 @@ public final class AnswerArchive {
     private static final String RECEIPTS = "receipts.jsonl";
 
     /** Rises when an answer would give other rows than before. */
-    static final int READER_VERSION = 3;
+    static final int READER_VERSION = 4;
+
+    static final int CATALOGUE_VERSION = 3;
 
     /** @param sha256 of the body as it arrived; null if none did @param fault why none did */
     record Entry(String url, int status, String sha256, String fault) {}
@@ -85,8 +87,9 @@ public final class AnswerArchive {
         if (reader == 0) {
             List<Receipt> all = Files.exists(folder.resolve(RECEIPTS)) ? receipts(_ -> {}) : List.of();
             int last = all.isEmpty() ? READER_VERSION : all.getLast().readerVersion();
-            reader = settings.readerVersion(
-                    settings.prices == Source.Prices.GPU && newestDay != null ? last : READER_VERSION);
+            // Version 4 differs from 3 only where that took one currency for another, so nobody keeps 3.
+            boolean keepsOwn = settings.prices == Source.Prices.GPU && newestDay != null && last < CATALOGUE_VERSION;
+            reader = settings.readerVersion(keepsOwn ? last : READER_VERSION);
             keptThrough =
                     all.isEmpty() || reader != last ? newestDay : all.getLast().keptThrough();
         }

@@ -60,7 +60,7 @@ final class Batch {
     private Batch(CollectorSettings settings, LocalDate today, int readerVersion) {
         this.readerVersion = readerVersion;
         if (isLegacy()) {
-            notes.add("it has the outdated reader 1; docs/operating/collectors.md explains reader = 3");
+            notes.add("it has the outdated reader 1; docs/operating/collectors.md explains reader = 4");
         }
         this.settings = settings;
         this.today = today;
@@ -128,7 +128,12 @@ final class Batch {
 
     /** Whether descriptions are looked up in the catalogue of models. */
     boolean usesCatalogue() {
-        return readerVersion > 2;
+        return readerVersion >= AnswerArchive.CATALOGUE_VERSION;
+    }
+
+    /** Whether a price without a currency of its own may be in another than dollars. */
+    boolean checksCurrencies() {
+        return readerVersion > AnswerArchive.CATALOGUE_VERSION;
     }
 
     DroppedRows dropped() {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.internal.file.StrictFiles;
@@ -88,6 +90,21 @@ final class CollectedFiles {
         return files.isEmpty()
                 ? Optional.empty()
                 : read(files.getLast()).stream().map(CollectedFiles::day).max(Comparator.naturalOrder());
+    }
+
+    /** The days without prices from one day until before another, oldest first. Days before the first stored one are not missing. */
+    List<LocalDate> missingDays(LocalDate from, LocalDate end) throws IOException {
+        List<Path> files = files();
+        TreeSet<LocalDate> stored = new TreeSet<>();
+        for (Path file : files) {
+            if (file.equals(files.getFirst())
+                    || file.getFileName().toString().compareTo(prefix + YearMonth.from(from)) > 0) {
+                read(file).forEach(line -> stored.add(day(line)));
+            }
+        }
+        return from.datesUntil(end)
+                .filter(day -> stored.lower(day) != null && !stored.contains(day))
+                .toList();
     }
 
     /** The values of an outside benchmark. */

@@ -8,6 +8,8 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,12 +20,13 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.index.input.Observation;
+import org.calx.index.venue.DueFixings;
 import org.calx.venue.internal.collect.Source.Prices;
 
 /** One source on its schedule. Times are the venue's. One thread at a time collects; any may ask for the state. */
 final class Collector {
-    /** How far back a source that has history is asked, after the venue or the source was down. */
-    static final int CATCH_UP_DAYS = 7;
+    /** How many earlier days one request for power covers, and how many a new collector starts with. */
+    static final int WINDOW_DAYS = 7;
 
     private static final Duration FIRST_RETRY = Duration.ofMinutes(5);
     private static final Duration MAX_RETRY = Duration.ofHours(1);
@@ -82,7 +85,12 @@ final class Collector {
             for (LocalDate day = firstDay(newest, today); !day.isAfter(today); day = day.plusDays(1)) {
                 fault = collectDay(fetcher, day, now, keptThrough);
             }
+            LocalDate before = newest;
             newest = files.newestDay().orElse(null);
+            // A source that is still down gets no requests for its history.
+            if (before != null && (fault == null || !before.equals(newest))) {
+                catchUp(fetcher, olderDays(before, today), now, keptThrough);
+            }
         } catch (IOException | RuntimeException e) {
             // Neither a full disk nor an answer that no reader foresaw may stop the other sources or the fixings.
             fault = "the collection failed: " + e;
@@ -101,8 +109,40 @@ final class Collector {
         if (!settings.url.contains(CollectorSettings.DATE) || newest != null && !newest.isBefore(today)) {
             return today;
         }
-        LocalDate earliest = today.minusDays(CATCH_UP_DAYS + settings.lagDays);
+        LocalDate earliest = today.minusDays(WINDOW_DAYS + settings.lagDays);
         return newest == null || newest.isBefore(earliest) ? earliest : newest.plusDays(1);
+    }
+
+    /** The days to ask for, so that nothing is missing before those of a regular collection. */
+    private List<LocalDate> olderDays(LocalDate lastStored, LocalDate today) throws IOException {
+        LocalDate next = lastStored.plusDays(1);
+        if (settings.source != Source.ENTSOE && settings.source != Source.SMARD) {
+            LocalDate end = firstDay(lastStored, today);
+            return settings.url.contains(CollectorSettings.DATE) && next.isBefore(end)
+                    ? next.datesUntil(end).toList()
+                    : List.of();
+        }
+
+        // Power has a price on every day, so each gap is asked for again while it can still get a fixing.
+        LocalDate from = Collections.min(List.of(lastStored, today.minusDays(DueFixings.MAX_DAYS_BEHIND)));
+        List<LocalDate> windowEnds = new ArrayList<>();
+        for (LocalDate missing : files.missingDays(from, today.minusDays(WINDOW_DAYS))) {
+            if (windowEnds.isEmpty() || missing.isAfter(windowEnds.getLast())) {
+                windowEnds.add(missing.plusDays(WINDOW_DAYS));
+            }
+        }
+        return windowEnds;
+    }
+
+    private void catchUp(Fetcher fetcher, List<LocalDate> days, Instant now, LocalDate keptThrough) throws IOException {
+        for (LocalDate day : days) {
+            try {
+                Batch batch = archive.collect(settings, fetcher, day, now.atZone(zone));
+                files.merge(batch.lines(), now.atZone(zone), keptThrough);
+            } catch (SourceException e) {
+                log.accept("collector " + settings.name() + ": " + day + ": " + e.getMessage());
+            }
+        }
     }
 
     /** @return what went wrong; null if nothing did */
@@ -146,7 +186,7 @@ final class Collector {
             return day.plusDays(1);
         }
         return Stream.iterate(day, earlier -> earlier.minusDays(1))
-                .limit(CATCH_UP_DAYS * 2L)
+                .limit(WINDOW_DAYS * 2L)
                 .filter(isBusinessDate)
                 .findFirst()
                 .orElse(day);

@@ -57,7 +57,7 @@ final class Entsoe {
                                 settings.url,
                                 area(settings),
                                 hasTwoAuctions ? "&classificationSequence_AttributeInstanceComponent.position=1" : "")
-                + "&periodStart=" + PERIOD.format(today.minusDays(Collector.CATCH_UP_DAYS))
+                + "&periodStart=" + PERIOD.format(today.minusDays(Collector.WINDOW_DAYS))
                 + "&periodEnd=" + PERIOD.format(today.plusDays(2))
                 + "&securityToken=" + CollectorSettings.TOKEN;
         Fetcher.Answer answer = answers.raw(url);

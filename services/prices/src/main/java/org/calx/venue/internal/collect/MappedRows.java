@@ -11,6 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.calx.table.internal.CurrencyText;
+import org.calx.table.internal.Underlying;
 import org.calx.venue.internal.collect.Source.Prices;
 import tools.jackson.databind.JsonNode;
 
@@ -20,6 +23,13 @@ final class MappedRows {
             Prices.GPU, List.of("provider", "model", "price"),
             Prices.POWER, List.of("start", "price"),
             Prices.BENCHMARK, List.of("date", "price"));
+
+    private static final String POWER_INDEX = ".*(BASE|PEAK)";
+    private static final String WORD_BREAK = "[^\\p{L}\\p{Sc}]+|(?<=\\p{Ll})(?=\\p{Lu})";
+
+    /** Many other codes are also words, such as ALL, TOP and AMD. */
+    private static final Set<String> PRICE_CURRENCIES = Set.of(
+            "USD", "EUR", "CNY", "GBP", "JPY", "CHF", "CAD", "AUD", "SGD", "HKD", "INR", "KRW", "SEK", "NOK", "PLN");
 
     private MappedRows() {}
 
@@ -63,6 +73,9 @@ final class MappedRows {
             batch.table(settings.name(), batch.isLegacy() ? answers.text(url) : answers.table(url), settings.name());
             return;
         }
+        if (batch.checksCurrencies()) {
+            checkCurrency(settings);
+        }
         List<Map<String, String>> rows = new ArrayList<>();
         if (settings.source == Source.CSV) {
             Answers.csv(settings.name(), answers.bytes(url), row -> rows.add(cells(settings, row)));
@@ -80,6 +93,31 @@ final class MappedRows {
                 case POWER -> batch.power(instant(row.get("start")), settings.minutes, row.get("price"));
                 case BENCHMARK -> batch.benchmark(day(row.get("date")), row.get("price"));
             }
+        }
+    }
+
+    /** Rejects a field such as {@code eur_per_hour} whose prices would count in another currency. */
+    private static void checkCurrency(CollectorSettings settings) {
+        if (settings.prices == Prices.POWER
+                || settings.fields.containsKey("currency")
+                || settings.values.containsKey("currency")
+                || settings.benchmark()
+                        .filter(name -> name.matches(POWER_INDEX))
+                        .isPresent()) {
+            return;
+        }
+        String assumed = settings.benchmark()
+                .map(name -> Underlying.ofIndex(name).currency())
+                .orElse(Underlying.PLAIN_CURRENCY);
+        String field = settings.fields.getOrDefault("price", "");
+        List<String> stated = Stream.of(field.split(WORD_BREAK))
+                .flatMap(word -> CurrencyText.codes(word).stream())
+                .filter(PRICE_CURRENCIES::contains)
+                .toList();
+        if (!stated.isEmpty() && !stated.contains(assumed)) {
+            String key = settings.prices == Prices.GPU ? "values.currency" : "benchmark";
+            throw new SourceException(
+                    "the field %s is in %s and not in %s; set %s".formatted(field, stated.getFirst(), assumed, key));
         }
     }
 

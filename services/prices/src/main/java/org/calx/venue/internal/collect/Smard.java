@@ -14,7 +14,7 @@ final class Smard {
     private Smard() {}
 
     static void read(Answers answers, String url, Batch batch) {
-        LocalDate first = batch.today().minusDays(Collector.CATCH_UP_DAYS + WEEK_DAYS);
+        LocalDate first = batch.today().minusDays(Collector.WINDOW_DAYS + WEEK_DAYS);
         for (JsonNode stamp : Answers.list(answers.json(url + SERIES + "index_quarterhour.json"), "timestamps")) {
             LocalDate monday = LocalDate.ofInstant(Instant.ofEpochMilli(stamp.asLong()), PowerIndex.MARKET_TIME);
             if (monday.isAfter(first) && !monday.isAfter(batch.today().plusDays(1))) {

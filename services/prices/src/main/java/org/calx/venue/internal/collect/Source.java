@@ -37,7 +37,8 @@ public enum Source {
             "https://models.dev/api.json",
             "Token prices from models.dev, under the MIT licence. Each seller's own terms apply to the prices.",
             "model",
-            "ids"),
+            "ids",
+            "currencies"),
     SMARD(
             Prices.POWER,
             "https://www.smard.de/app/chart_data",

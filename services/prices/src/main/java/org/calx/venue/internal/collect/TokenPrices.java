@@ -1,10 +1,13 @@
 package org.calx.venue.internal.collect;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import org.calx.index.DecimalMicros;
 import org.calx.model.Decimals;
+import org.calx.table.internal.Underlying;
 import tools.jackson.databind.JsonNode;
 
 /** One language model's prices in the catalogue of models.dev: each seller's cheapest offer, for a million tokens. */
@@ -14,9 +17,13 @@ final class TokenPrices {
     /** For each output token. */
     private static final int INPUT_TOKENS = 3;
 
+    /** The catalogue states dollars, but holds these sellers' own prices unconverted. */
+    private static final Map<String, String> KNOWN_CURRENCIES = Map.of("scaleway", "EUR", "cortecs", "EUR");
+
     private TokenPrices() {}
 
     static void check(CollectorSettings settings) {
+        currencies(settings);
         if (!settings.text("model", "").matches("[A-Z][A-Z0-9]{0,15}MTOK")) {
             throw settings.wrong(
                     "model", "must be up to 20 capitals and digits that end in MTOK, such as GPTOSS120BMTOK");
@@ -28,7 +35,21 @@ final class TokenPrices {
         }
     }
 
+    private static Map<String, String> currencies(CollectorSettings settings) {
+        Map<String, String> bySeller = new HashMap<>(KNOWN_CURRENCIES);
+        for (String entry : settings.list("currencies")) {
+            String[] words = entry.strip().split("\\s+");
+            if (words.length != 2 || !Underlying.isCurrency(words[1])) {
+                throw settings.wrong(
+                        "currencies", "must list sellers with their currencies, such as [\"scaleway EUR\"]");
+            }
+            bySeller.put(words[0].toLowerCase(Locale.ROOT), words[1]);
+        }
+        return bySeller;
+    }
+
     static void read(Answers answers, CollectorSettings settings, Batch batch) {
+        Map<String, String> currencies = batch.checksCurrencies() ? currencies(settings) : Map.of();
         List<String> ids = settings.list("ids");
         answers.json(settings.url).forEachEntry((seller, catalogue) -> Answers.list(catalogue, "models")
                 .propertyStream()
@@ -42,6 +63,8 @@ final class TokenPrices {
                         settings.text("model", ""),
                         "unit",
                         UNIT,
+                        "currency",
+                        currencies.getOrDefault(seller, Underlying.PLAIN_CURRENCY),
                         "price",
                         DecimalMicros.text(micros)))));
     }

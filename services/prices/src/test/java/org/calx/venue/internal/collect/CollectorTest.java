@@ -15,6 +15,8 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The schedule, the alert and the archive. The answers are invented. */
 class CollectorTest extends CollectorCase {
@@ -139,5 +141,57 @@ class CollectorTest extends CollectorCase {
         }
         assertThatThrownBy(() -> AnswerArchive.rebuild(temp.resolve("archive"), temp.resolve("third"), _ -> {}))
                 .hasMessageContaining("does not have its hash");
+    }
+
+    @Test
+    void aLongOutageIsFilledFromTheLastStoredDay() throws IOException {
+        start(DAILY + "url = \"@/{date}\"");
+        serve("/2026-08-10", "10,one,H100,2");
+        at("10T07:00");
+        for (int day = 11; day <= 28; day++) {
+            serve("/2026-08-" + day, day + ",one,H100,2");
+        }
+        at("28T07:00");
+
+        assertThat(stored("prices")).hasSize(19);
+        AnswerArchive.rebuild(temp.resolve("archive"), temp.resolve("again"), _ -> {});
+        assertThat(stored("again")).isEqualTo(stored("prices"));
+    }
+
+    /** German days begin at 22:00 UTC in summer. The source never has the days between 10 and 29 August. */
+    @Test
+    void aGapInPowerIsAskedForInWindowsAtEachCollection() throws IOException {
+        Files.writeString(temp.resolve("token"), "invented-token");
+        start("source = entsoe, url = \"@/api\", token-file = token");
+        String day = """
+                <TimeSeries><currency_Unit.name>EUR</currency_Unit.name><price_Measure_Unit.name>MWH</price_Measure_Unit.name>
+                <curveType>A03</curveType><Period><start>2026-08-%sT22:00Z</start><end>2026-08-%sT22:00Z</end>
+                <resolution>PT60M</resolution><Point><position>1</position><price.amount>40</price.amount></Point>
+                </Period></TimeSeries>""";
+        server.serve("/api", day.formatted("09", "10"));
+        at("09T13:00");
+        server.serve("/api", day.formatted("28", "29"));
+
+        for (String time : List.of("28T13:00", "28T19:00")) {
+            server.requests.clear();
+            at(time);
+            assertThat(server.requests)
+                    .map(url -> url.replaceFirst(".*periodStart=202608(..).*periodEnd=202608(..).*", "$1-$2"))
+                    .containsExactly("20-29", "10-19", "18-27");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"eur_per_hour", "priceEur", "Price (€)"})
+    void aFieldInEurosIsNotReadAsDollars(String field) throws IOException {
+        server.serve("/all", "day,who,gpu," + field + "\n2026-08-10,one,H100,2\n");
+        String keys = "url = \"@/all\", fields.price = \"" + field + "\"";
+        String benchmark = "source = csv, licence = invented, prices = benchmark, fields.date = day, " + keys;
+
+        assertThatThrownBy(() -> collect(DAILY + keys)).hasMessageContaining("in EUR and not in USD");
+        assertThatThrownBy(() -> collect(benchmark + ", benchmark = H100"))
+                .hasMessageContaining("in EUR and not in USD");
+        assertThat(collect(DAILY + keys + ", values.currency = EUR").lines()).hasSize(1);
+        assertThat(collect(benchmark + ", benchmark = H100.EUR").lines()).hasSize(1);
     }
 }

@@ -72,4 +72,16 @@ class TokenPricesTest extends CollectorCase {
                 .contains("06-02,H100,2.200000,5,", "06-02,OSSMTOK,0.200000,0,", "06-03,OSSMTOK,0.150000,5,")
                 .doesNotContain("06-03,H100");
     }
+
+    @Test
+    void eurosAreNotCountedAsDollars() throws IOException {
+        server.serve(
+                "/api.json", """
+                {"scaleway": %1$s, "other": %1$s, "plain": %1$s}""".formatted("{\"models\": {\"oss\": {\"cost\": {\"input\": 0.15, \"output\": 0.6}}}}"));
+
+        assertThat(collect(KEYS + ", currencies = [\"other CNY\"]").observations())
+                .extracting(row -> row.provider() + " " + row.currency())
+                .containsExactly("scaleway EUR", "other CNY", "plain USD");
+        assertThatThrownBy(() -> settings(KEYS + ", currencies = [other]")).hasMessageContaining("their currencies");
+    }
 }
