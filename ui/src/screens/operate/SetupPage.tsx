@@ -11,6 +11,7 @@ import { useVenueSettings } from './useSettingChange';
 
 const TONES = { done: 'good', open: 'warn', unknown: 'plain', optional: 'plain' } as const;
 const TRIAL = ['prices', 'provider', 'customer', 'job'];
+const WITHOUT_FORM = ['benchmark', 'eu-sales'];
 /** The lasting page of a check, unless that is the setting of its own name. */
 const PAGES: Partial<Record<string, string>> = {
   prices: 'prices',
@@ -20,6 +21,9 @@ const PAGES: Partial<Record<string, string>> = {
   'own-provider': 'settings/provider',
   'price-source': 'prices',
   'tax-role': 'settings/tax',
+  'eu-agent': 'settings/tax',
+  'eu-sales': 'settings/tax',
+  benchmark: 'prices',
   proxy: 'settings/address',
   'job-urls': 'settings/address',
 };
@@ -68,7 +72,8 @@ function Part({ title, lead, steps }: { title: string; lead: string; steps: Chec
   );
 }
 
-function Step({ step: { id, kind, state, text } }: { step: Check }) {
+function Step({ step }: { step: Check }) {
+  const { id, kind, state, text } = step;
   const texts = useSetupTexts();
   const isOpen = state !== 'done';
   const shown = kind === 'option' && state === 'open' && !TRIAL.includes(id) ? 'optional' : state;
@@ -79,6 +84,7 @@ function Step({ step: { id, kind, state, text } }: { step: Check }) {
         <Badge tone={TONES[shown]}>{texts.states[shown]}</Badge>
       </div>
       {isOpen && <Note>{texts.texts[id] ?? text}</Note>}
+      {state === 'open' && WITHOUT_FORM.includes(id) && <Remedy check={step} />}
       {isOpen && id === 'prices' && <FirstPrice />}
       {isOpen && id === 'provider' && <FirstProvider />}
       {id === 'customer' && <FirstCustomer isOpen={isOpen} />}

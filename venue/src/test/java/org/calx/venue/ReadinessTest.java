@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.calx.api.client.SigningKey;
 import org.calx.model.OperatorCommand;
 import org.calx.model.SenderRole;
@@ -21,6 +22,8 @@ import org.calx.venue.internal.readiness.Readiness;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The checklist and the one-time link of a venue's folder. */
 class ReadinessTest {
@@ -119,5 +122,41 @@ class ReadinessTest {
         LiveMark.markRestored(venue.folder, "", List.of());
         claim.prepare();
         assertThat(claim.renew(URL)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vat, agent, DE, eu-sales eu-agent",
+        "services.grid.vat, agent, DE, eu-sales eu-agent",
+        "vat, principal, DE, eu-sales",
+        "vat, agent, CH, ''"
+    })
+    void theRulesOfTheEuApplyOnlyThere(String key, String role, String country, String ids) throws IOException {
+        venue.append(
+                "services.grid.enabled = true\n%s { role = %s, country = %s, rate = 0.19, seller { name = A, address = B, tax-id = DE123456789 } }"
+                        .formatted(key, role, country));
+
+        assertThat(Readiness.of(venue.folder, Optional.empty()).checks().stream()
+                        .map(Check::id)
+                        .filter(id -> id.startsWith("eu-"))
+                        .collect(Collectors.joining(" ")))
+                .isEqualTo(ids);
+    }
+
+    @Test
+    void theOutsideBenchmarkIsOfferedWithLinesThatWork() throws IOException {
+        assertThat(benchmark().state()).isEqualTo(Check.State.OPEN);
+
+        venue.append(benchmark().setting().replace("URL", "https://prices.example/h100.csv"));
+        VenueFile.read(venue.folder);
+
+        assertThat(benchmark().state()).isEqualTo(Check.State.DONE);
+    }
+
+    private Check benchmark() {
+        return checks(Optional.empty(), Check.Kind.OPTION).stream()
+                .filter(check -> "benchmark".equals(check.id()))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -310,4 +310,21 @@ class TaxTest extends TaxTestBase {
                 .containsEntry("Income:Rent", -32.0)
                 .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
     }
+
+/** Each buyer pays 38.08, which is 32.00 without German VAT. */
+@Test
+void onlyConsumersInOtherEuStatesCountAsDistanceSales() throws IOException {
+open("principal");
+register(ALICE, "IT", null);
+register(BOB, "FR", FRENCH);
+register(RIVAL, "DE", null);
+cards.pay(ALICE, "200", false);
+List.of(ALICE, BOB, RIVAL).forEach(buyer -> market.rent(buyer, h100(8, 2, Tier.STANDARD)));
+market.pass(3 * HOUR);
+market.settle();
+market.settle();
+
+JsonNode sales = SALESCALL;
+assertThat(sales.valueStream().map(row -> row.get("country").asString() + " " + row.get("net").asDouble())).containsExactly("IT 32.0");
+}
 }

@@ -21,9 +21,11 @@ public record Readiness(List<Check> checks) {
      */
     public static Readiness of(VenueFolder folder, Optional<ExchangeFacts> exchange) {
         ConfigFile file = config(folder);
-        return new Readiness(Stream.concat(
-                        new Steps(folder, file, exchange).all().stream(),
-                        new Risks(folder, file, exchange).all().stream())
+        return new Readiness(Stream.of(
+                        new Steps(folder, file, exchange).all(),
+                        new EuVat(folder, file, exchange.isPresent()).all(),
+                        new Risks(folder, file, exchange).all())
+                .flatMap(List::stream)
                 .toList());
     }
 

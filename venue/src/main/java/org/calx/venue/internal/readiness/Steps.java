@@ -39,7 +39,7 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
         if (rents) {
             steps.add(cards());
         }
-        steps.addAll(List.of(tax(), capital(), maker(), backup(), archive(), secondOperator()));
+        steps.addAll(List.of(tax(), benchmark(), capital(), maker(), backup(), archive(), secondOperator()));
         return steps;
     }
 
@@ -94,6 +94,22 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
                         "State the VAT that your prices include. Without it, invoices show no tax.",
                         "vat { role = principal, country = CODE, rate = RATE }\n"
                                 + "vat.seller { name = \"NAME\", address = \"ADDRESS\", tax-id = NUMBER }")
+                .asOption();
+    }
+
+    private Check benchmark() {
+        String section = "services.index.collectors";
+        boolean hasOne = file.has(section)
+                && file.names(section).stream()
+                        .anyMatch(name -> file.has(section + "." + ConfigUtil.joinPath(name, "benchmark")));
+        return Check.step(
+                        "benchmark",
+                        State.of(hasOne),
+                        "License a benchmark of traded prices before the first deal, because list prices can stand still while rents move.",
+                        section + ".vendor { source = csv, prices = benchmark, benchmark = "
+                                + firstProduct().orElse("CODE")
+                                + ",\n  url = \"URL\", licence = \"TERMS\", fields { date = COLUMN, price = COLUMN } }",
+                        operate("venue apply"))
                 .asOption();
     }
 

@@ -83,6 +83,14 @@ public final class IssuedPapers {
                         .map(PaperTax::of)
                         .toList());
         methods.stored(
+                list(
+                        "get_distance_sales",
+                        Access.OPERATOR,
+                        "Sums the sales to consumers in other EU states, by year, state and currency.",
+                        new DistanceSales.SalesYears(2),
+                        DistanceSales.EXAMPLE),
+                (store, _, request) -> DistanceSales.of(sql.apply(store), request));
+        methods.stored(
                 query(
                         "get_paper",
                         Access.OPERATOR,

@@ -127,6 +127,16 @@ public final class TaxRules {
         return role.equals(Optional.of(wanted));
     }
 
+    /** Whether the venue has declared that it is established in the EU. */
+    public boolean isInEu() {
+        return venue.inEu();
+    }
+
+    /** Whether consumers in a country, by its code of ISO 3166, pay that country's VAT. */
+    public boolean hasRate(String country) {
+        return ratesBps.containsKey(country);
+    }
+
     Invoice.Party venueParty() {
         return vat.seller();
     }
