@@ -5,13 +5,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.calx.api.event.ExchangeEvent.DailyLimitsSet;
 import org.calx.model.CurvePrice;
 import org.calx.model.PriceRule;
 import org.calx.model.PriceStatus;
 import org.calx.risk.internal.CurveRules;
 import org.calx.risk.publish.StandingQuotes.Quote;
-import org.calx.view.InstrumentView;
 
 /** One contract on the curve: its evidence, what it carries from date to date, and its price. */
 final class CurvePoint {
@@ -44,7 +42,7 @@ final class CurvePoint {
         private double quotedIndexLevel;
         private Anchor anchor;
         private Review review;
-        private Limits limits = Limits.NONE;
+        private MarkLimits limits = MarkLimits.NONE;
 
         /** Its anchor contains trades that only an earlier process saw. */
         private boolean hasUnseenTrades;
@@ -125,26 +123,6 @@ final class CurvePoint {
         }
     }
 
-    /** The prices that a date allows. */
-    record Limits(long lowestMicros, long highestMicros) {
-        static final Limits NONE = new Limits(Long.MIN_VALUE, Long.MAX_VALUE);
-
-        private static final double FAR_FACTOR = 1.5;
-
-        /** A month that nobody holds leaves limits that stem from a mistyped price, which it would otherwise take weeks to cross. */
-        static Limits of(InstrumentView instrument, CurveRules rules, Baseline baseline, long stakeLots) {
-            DailyLimitsSet daily = instrument.limits();
-            if (!rules.isWithinLimits() || daily == null || !instrument.isWholeMonth()) {
-                return NONE;
-            }
-            long lowMicros = daily.lowestTicks() * instrument.product.spec.tickMicros();
-            long highMicros = daily.highestTicks() * instrument.product.spec.tickMicros();
-            boolean isFar =
-                    baseline.indexLevel() * FAR_FACTOR < lowMicros || baseline.indexLevel() > highMicros * FAR_FACTOR;
-            return isFar && stakeLots == 0 ? NONE : new Limits(lowMicros, highMicros);
-        }
-    }
-
     /** A price that waits for an operator. After a correction that could not be applied, it is the index value. */
     private record Review(long priceMicros, int endDay, boolean isOfCorrection) {}
 
@@ -193,7 +171,7 @@ final class CurvePoint {
      * @param day the business date
      * @param stakeLots the open interest, and the hours of other deals in its months
      */
-    void update(int day, Baseline baseline, long stakeLots, Limits limits) {
+    void update(int day, Baseline baseline, long stakeLots, MarkLimits limits) {
         if (today == null || today.day != day) {
             previous = today;
             today = new Session(day, baseline, stakeLots);
@@ -209,6 +187,20 @@ final class CurvePoint {
             today.quote = quotes.quote(baseline.referenceMicros());
         }
         reprice();
+    }
+
+    /** Moves an option's price onto its surface until the next {@link #update}. Its own evidence stays as it is. */
+    void fitTo(long micros) {
+        level = baseline().scale().level(micros);
+        price = new CurvePrice(
+                micros,
+                price.rule(),
+                price.status(),
+                price.lots(),
+                price.evidenceNs(),
+                price.referenceMicros(),
+                price.followedInstrumentId(),
+                price.proposedMicros());
     }
 
     /** Samples the book at a venue time. */
@@ -343,7 +335,7 @@ final class CurvePoint {
 
     private void restart() {
         previous = null;
-        Limits limits = today.limits;
+        MarkLimits limits = today.limits;
         today = new Session(today.day, today.baseline, today.stakeLots);
         today.limits = limits;
     }

@@ -99,7 +99,7 @@ public record OptionMarket(VanillaModel model, OptionType type, double forward, 
     }
 
     /** Whether the open days, which are worth more than nothing, cannot bring the mean below the strike. */
-    private boolean isCertain() {
+    boolean isCertain() {
         return model == VanillaModel.BLACK76 && strike <= 0;
     }
 

@@ -236,7 +236,7 @@ final class ProductCurve {
         CurvePoint point = point(instrument);
         CurvePrice before = point.price();
         observe(instrument, venueNs);
-        CurvePoint.Limits limits = CurvePoint.Limits.of(instrument, rules, baseline, stakeLots(instrument));
+        MarkLimits limits = MarkLimits.of(instrument, rules, baseline, stakeLots(instrument));
         point.update(product.market.businessDay(), baseline, stakeLots(instrument), limits);
         if (resuming.remove(instrument)) {
             resumeFromMark(instrument, before == null, venueNs);
@@ -315,7 +315,7 @@ final class ProductCurve {
         return followedId == 0 ? byIndex : byIndex.following(level, PriceRule.NEIGHBOUR, followedId);
     }
 
-    /** Options with evidence start from the fallback volatility, and the others follow the nearest of them. */
+    /** Each option proposes a price by its own evidence or by the nearest strike that has some. The surface sets the marks. */
     private void updateOptions(List<InstrumentView> options, long venueNs, Consumer<InstrumentView> changed) {
         Map<InstrumentView, CurvePrice> before = new LinkedHashMap<>();
         List<InstrumentView> leaders = new ArrayList<>();
@@ -335,6 +335,9 @@ final class ProductCurve {
             if (!leaders.isEmpty() && point(option).price().rule() == PriceRule.OPTION_MODEL) {
                 update(option, afterNearestStrike(option, leaders), venueNs, _ -> {});
             }
+        }
+        OptionSurface.mark(options, this::point, this::stakeLots);
+        for (InstrumentView option : options) {
             if (!point(option).price().equals(before.get(option))) {
                 changed.accept(option);
             }
