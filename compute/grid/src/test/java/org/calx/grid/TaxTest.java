@@ -36,6 +36,7 @@ import org.calx.records.internal.books.BookExport;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
 import org.calx.service.Invoice;
 import org.calx.service.internal.facts.TaxFacts.Document;
+import org.calx.service.internal.tax.DistanceSales;
 import org.calx.service.internal.tax.PaperApi;
 import org.calx.service.internal.tax.PaperTax;
 import org.calx.service.method.ApiJson;
@@ -311,20 +312,21 @@ class TaxTest extends TaxTestBase {
                 .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
     }
 
-/** Each buyer pays 38.08, which is 32.00 without German VAT. */
-@Test
-void onlyConsumersInOtherEuStatesCountAsDistanceSales() throws IOException {
-open("principal");
-register(ALICE, "IT", null);
-register(BOB, "FR", FRENCH);
-register(RIVAL, "DE", null);
-cards.pay(ALICE, "200", false);
-List.of(ALICE, BOB, RIVAL).forEach(buyer -> market.rent(buyer, h100(8, 2, Tier.STANDARD)));
-market.pass(3 * HOUR);
-market.settle();
-market.settle();
+    /** Each buyer pays 38.08, which is 32.00 without German VAT. */
+    @Test
+    void onlyConsumersInOtherEuStatesCountAsDistanceSales() throws IOException {
+        open("principal");
+        register(ALICE, "IT", null);
+        register(BOB, "FR", FRENCH);
+        register(RIVAL, "DE", null);
+        cards.pay(ALICE, "200", false);
+        List.of(ALICE, BOB, RIVAL).forEach(buyer -> market.rent(buyer, h100(8, 2, Tier.STANDARD)));
+        market.pass(3 * HOUR);
+        market.settle();
+        market.settle();
 
-JsonNode sales = SALESCALL;
-assertThat(sales.valueStream().map(row -> row.get("country").asString() + " " + row.get("net").asDouble())).containsExactly("IT 32.0");
-}
+        assertThat(market.as(OPERATOR).list("private/grid.get_distance_sales", Map.of(), DistanceSales.class))
+                .map(row -> row.country() + " " + row.net().doubleValue())
+                .containsExactly("IT 32.0");
+    }
 }

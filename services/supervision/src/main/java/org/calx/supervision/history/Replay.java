@@ -42,6 +42,7 @@ import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
 import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.api.event.ExchangeEvent.ProtocolVersionSet;
+import org.calx.api.event.ExchangeEvent.QuoteAnswered;
 import org.calx.api.event.ExchangeEvent.RequirementChanged;
 import org.calx.api.event.ExchangeEvent.RiskRulesSet;
 import org.calx.api.event.ExchangeEvent.SettlementExplained;
@@ -80,6 +81,7 @@ public final class Replay {
                     OrderShown.class,
                     OrderWaiting.class,
                     OrderRejected.class,
+                    QuoteAnswered.class,
                     ImageBegin.class,
                     ImageEnd.class,
                     ImageOrder.class,

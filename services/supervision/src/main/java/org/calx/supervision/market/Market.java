@@ -32,6 +32,7 @@ import org.calx.api.event.ExchangeEvent.OrderWaiting;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
+import org.calx.api.event.ExchangeEvent.QuoteAnswered;
 import org.calx.api.event.ExchangeEvent.RequirementChanged;
 import org.calx.api.event.ExchangeEvent.SettlementPriceSet;
 import org.calx.api.event.ExchangeEvent.SpreadOrderFilled;
@@ -208,6 +209,10 @@ public final class Market implements Stateful {
             case SpreadOrderFilled e ->
                 with(orders.get(e.orderId()), order -> fill(order, e.quantityLots(), e.remainingLots()));
             case OrderQualified e -> with(orders.get(e.orderId()), order -> order.displayLots = e.displayLots());
+            case QuoteAnswered e -> {
+                with(orders.get(e.bidOrderId()), order -> order.isQuote = true);
+                with(orders.get(e.askOrderId()), order -> order.isQuote = true);
+            }
             case OrderShown e -> with(orders.get(e.orderId()), order -> show(order, e.shownLots()));
             case PositionChanged e
             when book(e.instrumentId()) != null -> book(e.instrumentId()).hold(e, group(e.accountId()));

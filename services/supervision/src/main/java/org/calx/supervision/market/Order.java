@@ -25,6 +25,7 @@ public final class Order {
 
     public boolean resting;
     long displayLots;
+    boolean isQuote;
 
     Order(long id, int accountId, int groupId, Book book, Side side, TimeInForce timeInForce, long enteredNs) {
         this.id = id;
@@ -34,6 +35,11 @@ public final class Order {
         this.side = side;
         this.timeInForce = timeInForce;
         this.enteredNs = enteredNs;
+    }
+
+    /** Whether a mass quote has set it. */
+    public boolean isQuote() {
+        return isQuote;
     }
 
     static Order transfer(StateTransfer state, Order order) {
@@ -54,6 +60,7 @@ public final class Order {
             to.shownLots = state.of(from.shownLots);
             to.firstShownLots = state.of(from.firstShownLots);
             to.resting = state.of(from.resting);
+            to.isQuote = state.of(from.isQuote);
             to.displayLots = state.of(from.displayLots);
             return to;
         });

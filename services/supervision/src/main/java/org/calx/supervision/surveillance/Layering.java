@@ -161,7 +161,8 @@ final class Layering implements Conduct, Stateful {
                 && order.restedNs <= cycle.fill.timeNs()
                 && acrossProduct == (cycle.fill.book() != order.book)
                 && watch.isRecent(cycle.fill.timeNs(), Threshold.SPOOF_CANCEL_SECONDS)
-                && watch.isRecent(order.restedNs, Threshold.SPOOF_LIFE_SECONDS)) {
+                && watch.isRecent(order.restedNs, Threshold.SPOOF_LIFE_SECONDS)
+                && !Watch.isBackedByPosition(order)) {
             cycle.withdrawn.add(order.id).count++;
             cycle.withdrawnLots += order.shownLots;
             cycle.prices.add(order.priceTicks);

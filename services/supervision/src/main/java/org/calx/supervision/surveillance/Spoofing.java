@@ -128,7 +128,7 @@ final class Spoofing implements Conduct, Stateful {
                 && watch.isRecent(cycle.fill.timeNs(), Threshold.SPOOF_CANCEL_SECONDS)
                 && order.restedNs <= cycle.fill.timeNs()
                 && acrossProduct == (cycle.fill.book() != order.book)) {
-            if (watch.isRecent(order.restedNs, Threshold.SPOOF_LIFE_SECONDS)) {
+            if (watch.isRecent(order.restedNs, Threshold.SPOOF_LIFE_SECONDS) && !Watch.isBackedByPosition(order)) {
                 afterFill(order, cycle, stance(order.groupId, order.book, Side.BUY));
             }
         } else if (!acrossProduct

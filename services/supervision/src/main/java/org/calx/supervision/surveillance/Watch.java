@@ -12,12 +12,16 @@ import org.agrona.collections.LongHashSet;
 import org.calx.model.CancelReason;
 import org.calx.supervision.market.Book;
 import org.calx.supervision.market.Market;
+import org.calx.supervision.market.Order;
 import org.calx.supervision.market.internal.StateTransfer;
 import org.calx.supervision.market.internal.Stateful;
 
 /** What the rules of one day share: the market, the thresholds and the way to raise an alert. */
 final class Watch implements Stateful {
     static final long SECOND_NS = 1_000_000_000L;
+
+    /** A maker with equal limits on both sides exceeds this only while its sides differ by less than the same factor. */
+    private static final int MAX_QUOTES_PER_POSITION = 3;
 
     final Market market;
     private final Map<Threshold, Double> thresholds;
@@ -67,6 +71,17 @@ final class Watch implements Stateful {
     /** Two ids as one key. The odd factor keeps keys distinct, and spreads them over a hash table. */
     static long key(int groupId, int subjectId) {
         return ((long) groupId << Integer.SIZE | subjectId & 0xffff_ffffL) * 0x9E37_79B9_7F4A_7C15L;
+    }
+
+    /** Whether a quote is one with which its maker trades back, so that its side is the larger one for an honest reason. */
+    static boolean isBackedByPosition(Order order) {
+        if (!order.isQuote()) {
+            return false;
+        }
+        long closableLots = -order.side.sign() * order.book.groupPosition(order.groupId);
+        return closableLots > 0
+                && order.book.depth(order.side, Integer.MAX_VALUE, own -> own.groupId == order.groupId)
+                        <= MAX_QUOTES_PER_POSITION * closableLots;
     }
 
     /** Whether the owner chose to cancel, rather than a protection, a disconnect or the venue. */

@@ -14,6 +14,7 @@ import org.calx.api.event.ExchangeEvent.OrderCancelled;
 import org.calx.api.event.ExchangeEvent.OrderRested;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
+import org.calx.api.event.ExchangeEvent.QuoteAnswered;
 import org.calx.api.event.ExchangeEvent.RiskRulesSet;
 import org.calx.api.event.ExchangeEvent.Trade;
 import org.calx.model.CancelReason;
@@ -23,10 +24,12 @@ import org.calx.model.MarketPhase;
 import org.calx.model.OrderType;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
+import org.calx.model.RejectReason;
 import org.calx.model.RiskRules;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 import org.calx.model.VolatilityState;
+import org.calx.supervision.history.Replay;
 import org.calx.supervision.market.Order;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,7 @@ class SmallPatternsTest {
     }
 
     private void apply(Record event) {
+        assertThat(Replay.uses(event)).as("the service passes %s on", event).isTrue();
         nowNs += 10_000_000;
         surveillance = surveillance.apply(nowNs, event);
     }
@@ -142,6 +146,23 @@ class SmallPatternsTest {
                 .filteredOn(alert -> alert.groupId() == TRADER)
                 .extracting(Alert::rule)
                 .isEqualTo(isAlert ? List.of("fat_finger") : List.of());
+    }
+
+    /** It sells its last lot on offer, and withdraws bids for 60. */
+    @ParameterizedTest
+    @CsvSource({"true, -30, ''", "true, 0, layering", "true, -1, layering", "true, 30, layering", "false, -30, layering"
+    })
+    void quotesThatBuyAPositionBackAreNoLayers(boolean areQuotes, long positionLots, String rule) {
+        apply(new PositionChanged(TRADER, 1, positionLots, 0));
+        long ask = rest(TRADER, Side.SELL, 251, 1);
+        List<Long> bids = ladder(Side.BUY, 6, 10);
+        if (areQuotes) {
+            bids.forEach(id -> apply(new QuoteAnswered(TRADER, 1, 1, id, RejectReason.NONE, 0, RejectReason.NONE)));
+        }
+        fill(ask);
+        bids.forEach(this::cancel);
+
+        assertThat(String.join(" ", rules())).isEqualTo(rule);
     }
 
     @Test
