@@ -17,7 +17,6 @@ IDS = {"gpt-oss-120b", "gpt-oss-120b-maas", "openai-gpt-oss-120b", "databricks-g
 GATEWAYS = "openrouter vercel kilo helicone llmgateway fastrouter huggingface cloudflare-ai-gateway"
 IN_EUROS = {"scaleway", "cortecs"}
 RENTERS = 10
-RENTAL_WEIGHT = (RENTERS - 5) / 10
 Prices = dict[str, float]
 
 
@@ -56,12 +55,13 @@ def winsorised_mean(values: np.ndarray, share: float) -> float:
 
 
 def quoted(days: list[Prices]) -> np.ndarray:
-    """Quotes under calx-4."""
+    """Quotes under calx-5."""
     premiums: Prices = {}
 
     def value(prices: Prices) -> float:
         said = np.log([price / premiums[seller] for seller, price in prices.items() if seller in premiums])
-        return float(np.exp(winsorised_mean(said.clip(np.median(said) - 0.12, np.median(said) + 0.12), 0.25)))
+        ranked = np.sort(said.clip(np.median(said) - 0.5, np.median(said) + 0.5))
+        return float(np.exp(ranked.clip(ranked[1], ranked[-2]).mean()))
 
     fixings = []
     for prices in days:
@@ -73,7 +73,7 @@ def quoted(days: list[Prices]) -> np.ndarray:
 
 
 def rented(folder: Path, model: str, unit: str, level: float, product: str) -> np.ndarray:
-    """Seven lists that wander, and renters who all pay a fifth more than the first of them."""
+    """Seven lists that wander, and renters who all pay a fifth more than the first of them and move no list index."""
     walks = (level * np.exp(np.random.default_rng(1).normal(0.003, 0.02, (len(DAYS), 7)).cumsum(0))).round(4)
     lists = [{f"cloud{place}": price for place, price in enumerate(day)} for day in walks]
     rents = (walks[:, 0] * 1.2).round(4)
@@ -87,7 +87,7 @@ def rented(folder: Path, model: str, unit: str, level: float, product: str) -> n
         ]
     (folder / f"{model}-lists.csv").write_text("\n".join(offers) + "\n")
     (folder / f"{model}-rentals.csv").write_text("\n".join(rentals) + "\n")
-    return (1 - RENTAL_WEIGHT) * quoted(lists) + RENTAL_WEIGHT * rents
+    return quoted(lists)
 
 
 def main(folder: Path) -> None:

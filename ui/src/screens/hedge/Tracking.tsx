@@ -19,6 +19,7 @@ export interface IndexTracking {
   venue?: Rents;
   own?: Rents;
   warning?: 'own_rents' | 'venue_rents' | 'list_prices';
+  fitting_product?: string;
 }
 
 const en = {
@@ -27,6 +28,7 @@ const en = {
   list_prices:
     'The index relies on list prices. If they stand still while rents move, this hedge pays little or nothing.',
   contract: 'Fix the rent itself with a firm contract',
+  fitting: (product: string) => `The index of ${product} fits better: choose that product.`,
   weight: (share: string) => `Trades and firm offers make up ${share} of the index.`,
   venue: 'This venue’s rents',
   own: 'Your rents',
@@ -39,6 +41,7 @@ const zh: typeof en = {
   venue_rents: '指数没有跟随本交易所的租金，此套保可能无法锁定您的价格。',
   list_prices: '指数依赖挂牌价。若租金变动而挂牌价不动，此套保几乎不会赔付。',
   contract: '用长期合同直接锁定租金',
+  fitting: (product) => `${product} 的指数更贴合，请选择该品种。`,
   weight: (share) => `成交和确定报价占指数的 ${share}。`,
   venue: '本交易所的租金',
   own: '您的租金',
@@ -79,7 +82,10 @@ export function TrackingFacts({ tracking, hasContracts }: { tracking: IndexTrack
     <div className={css.tracking} data-testid="tracking">
       {tracking.warning && (
         <p className={css.warning}>
-          {texts[tracking.warning]} {hasContracts && <a href="#machines/months">{texts.contract}</a>}
+          {texts[tracking.warning]}{' '}
+          {tracking.fitting_product
+            ? texts.fitting(tracking.fitting_product)
+            : hasContracts && <a href="#machines/months">{texts.contract}</a>}
         </p>
       )}
       {tracking.trade_weight !== undefined && <p>{texts.weight(percent(tracking.trade_weight))}</p>}

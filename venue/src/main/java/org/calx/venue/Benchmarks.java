@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
+import org.calx.index.methodology.Methodology;
 import org.calx.index.power.PowerZone;
 import org.calx.table.TableFault;
 import org.calx.table.internal.Accelerators;
@@ -50,6 +51,7 @@ final class Benchmarks {
                 stated.put(code, checked(place, isPower(place) ? power(place) : compute(place)));
             }
             checkTemplate(place, code);
+            checkRents(place, code);
         }
         FixingRules.Review.read(file, REVIEW);
         if (file.has(TIME_ZONE)) {
@@ -86,10 +88,21 @@ final class Benchmarks {
                 throw file.wrong(key, "cannot be set for peak GPU-hours or tokens; remove it");
             }
         }
-        if (meant == Commodity.PEAK
-                && !file.text("services.index.methodology", "").startsWith("calx-4")) {
-            throw file.wrong(place, "needs services.index.methodology = calx-4");
+        if (meant == Commodity.PEAK && !methodology().prefersTrades()) {
+            throw file.wrong(place, "needs services.index.methodology = calx-5");
         }
+    }
+
+    private void checkRents(String place, String code) {
+        if (Underlying.isOfRents(of(code))
+                && !(methodology().separatesRents() && file.has(REVIEW + ".min-position-lots"))) {
+            throw file.wrong(
+                    place, "needs services.index.methodology = calx-5 and services.index.review.min-position-lots");
+        }
+    }
+
+    private Methodology methodology() {
+        return Methodology.named(file.text("services.index.methodology", "")).orElse(Methodology.CALX_1);
     }
 
     private boolean isPower(String place) {

@@ -49,7 +49,7 @@ final class PriceHistory {
     private final List<Path> computeFiles = new ArrayList<>();
     private final List<Path> catalogues = new ArrayList<>();
     private final List<Path> powerFiles = new ArrayList<>();
-    private Methodology methodology = Methodology.CALX_4;
+    private Methodology methodology = Methodology.CALX_5;
 
     private final PowerZone zone;
     private final boolean isRehearsal;
@@ -175,7 +175,7 @@ final class PriceHistory {
     private void computeIndex(Path scratch, Consumer<String> notices) throws IOException {
         List<IndexValue> values = compute(scratch);
         if (values.stream().noneMatch(value -> isModel(value.index()))) {
-            methodology = Methodology.CALX_4_FEW;
+            methodology = Methodology.CALX_5_FEW;
             values = compute(scratch);
             notices.accept("the prices come from fewer than " + Methodology.CALX_1.fewestContributors()
                     + " providers, so the index uses " + methodology.name() + ", which one provider can move");

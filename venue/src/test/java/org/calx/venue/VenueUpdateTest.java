@@ -206,8 +206,8 @@ class VenueUpdateTest {
             currency = USD           | currency = GBP         | must be one of [USD, EUR, CNY], not GBP
             market = POWER           | market = GAS           | must be one of [COMPUTE, POWER], not GAS
             H200 { count             | H300 { count           | H300 is not a product of market COMPUTE
-            methodology = calx-4     | methodology = median   | methodology must be one of
-            methodology = calx-4     | methodology = calx-1   | needs the methodology calx-3
+            methodology = calx-5     | methodology = median   | methodology must be one of
+            methodology = calx-5     | methodology = calx-1   | needs the methodology calx-3
             time-zone = "Z"          | time-zone = Mars       | markets.COMPUTE.time-zone must be a time zone
             call-time = 2h           | call-time = 0s         | margin.call-time must be a duration
             127.0.0.1:0              | 0.0.0.0:0              | would carry secrets unencrypted

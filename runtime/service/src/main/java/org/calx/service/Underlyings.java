@@ -124,9 +124,12 @@ public final class Underlyings {
 
     /** The same for machines at a place: a product whose region covers it comes first, and one of another region last. */
     public Optional<ProductView> product(Listings listings, String model, String place, Currency currency) {
+        // Products on rents come last, so that listing one changes the index of no open deal.
         return listings.products().stream()
                 .filter(product -> product.spec.currency() == currency && isOn(product.spec, model))
-                .min(Comparator.comparingInt((ProductView product) -> distance(of(product.spec), place))
+                .min(Comparator.comparing((ProductView product) ->
+                                Underlying.isOfRents(of(product.spec).benchmark()))
+                        .thenComparingInt(product -> distance(of(product.spec), place))
                         .thenComparing(product -> product.spec.isPerpetual())
                         .thenComparingInt(product -> product.spec.productId()));
     }

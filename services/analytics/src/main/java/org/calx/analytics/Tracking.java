@@ -19,6 +19,7 @@ import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.MethodSpec;
 import org.calx.service.method.ServiceApi;
+import org.calx.table.internal.Underlying;
 import org.calx.view.ProductView;
 
 /** Compares each GPU index with the rents of the compute market, so that a hedger knows before the order whether futures will pay. */
@@ -55,8 +56,30 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses) {
                 .productByCode(code)
                 .filter(each -> each.spec.productClass() == ProductClass.COMPUTE)
                 .orElseThrow(() -> ApiException.invalid("product", "is not a GPU product of this venue"));
+        IndexTracking tracking = of(product, accountId);
+        if (tracking.warning().isEmpty()) {
+            return tracking;
+        }
+        return runtime.venue().listings().products().stream()
+                .filter(other -> isAlternative(other, product)
+                        && of(other, accountId).warning().isEmpty())
+                .findFirst()
+                .map(other -> tracking.suggesting(other.spec.code()))
+                .orElse(tracking);
+    }
+
+    private boolean isAlternative(ProductView other, ProductView product) {
+        Underlying wanted = runtime.underlyings().of(product.spec);
+        return other.fixings.last().isPresent()
+                && !other.spec.isPerpetual()
+                && other.spec.currency() == product.spec.currency()
+                && runtime.underlyings().isOn(other.spec, wanted.model())
+                && runtime.underlyings().of(other.spec).covers(wanted.region());
+    }
+
+    private IndexTracking of(ProductView product, int accountId) {
         return IndexTracking.of(
-                code,
+                product.spec.code(),
                 tradeWeight(product),
                 compare(product, MeteredUses.VENUE),
                 accountId == MeteredUses.VENUE ? Optional.empty() : compare(product, accountId));

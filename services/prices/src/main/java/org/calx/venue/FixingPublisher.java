@@ -43,6 +43,7 @@ import org.calx.support.internal.due.DueWork;
 import org.calx.venue.internal.fixing.FixingReview;
 import org.calx.venue.internal.fixing.FixingRules;
 import org.calx.venue.internal.fixing.IndexState;
+import org.calx.venue.internal.fixing.RentListings;
 import org.calx.venue.internal.fixing.SourceValues;
 import org.calx.venue.internal.fixing.VenueRentals;
 import org.calx.view.ProductView;
@@ -59,7 +60,7 @@ public final class FixingPublisher implements Service {
     private static final String OPEN_FIXINGS = "open-fixings.tsv";
     private static final String TOO_FEW_SOURCES =
             "the GPU prices give no fixing, because no model has enough owners with on-demand prices. Add sources,"
-                    + " or delete index/out and apply services.index.methodology = calx-4-few, which one source can move";
+                    + " or delete index/out and apply services.index.methodology = calx-5-few, which one source can move";
 
     private final IndexService index;
     private final PriceFolder computeFiles;
@@ -70,6 +71,7 @@ public final class FixingPublisher implements Service {
     private final VenueMirror venue;
     private final VenueTime clock;
     private final Consumer<String> log;
+    private final RentListings rents = new RentListings();
 
     private List<IndexValue> prints = List.of();
     private Map<String, List<IndexValue>> outside = Map.of();
@@ -169,9 +171,9 @@ public final class FixingPublisher implements Service {
             print(now);
             pools = index.rentals().pools();
             Environment.announceDue(PrintState.nextHour(now, terms.benchmarks().printZone()), now);
+            Stream<IndexValue> admitted = rents.admitted(prints, state, reviewRules.minPositionLots());
             List<IndexValue> values = Stream.concat(
-                            Stream.concat(prints.stream(), powerValues())
-                                    .filter(value -> !outside.containsKey(value.index())),
+                            Stream.concat(admitted, powerValues()).filter(value -> !outside.containsKey(value.index())),
                             outside.values().stream().flatMap(List::stream))
                     .toList();
             due = new DueFixings(values, computedAt, this::isBusinessDate, terms.benchmarks());
@@ -256,6 +258,7 @@ public final class FixingPublisher implements Service {
     @Override
     public int doWork(long nowNs) {
         if (products.size() != venue.listings().products().size()) {
+            rents.observe(venue.listings(), terms.benchmarks());
             products = venue.listings().products().stream()
                     .map(product -> product.spec)
                     .toList();
@@ -275,6 +278,7 @@ public final class FixingPublisher implements Service {
         }
         nextCheckNs = nowNs + CHECK_NS;
         checkedRefreshes = refreshes;
+        rents.observe(venue.listings(), terms.benchmarks());
         (review == null ? due.of(venue.listings()) : reviewed())
                 .stream().limit(MAX_IN_FLIGHT).forEach(fixing -> inFlight.put(fixing, client.publishFixing(fixing)));
         return inFlight.isEmpty() ? publishStates(nowNs) : inFlight.size();
@@ -342,7 +346,7 @@ public final class FixingPublisher implements Service {
                         reviewProblems.stream(),
                         VenueRentals.problemsOf(index.rentals()),
                         Stream.concat(
-                                        advice.stream(),
+                                        Stream.concat(advice.stream(), rents.advice().stream()),
                                         Stream.of(TOO_FEW_SOURCES).filter(_ -> lacksSources))
                                 .map(text -> new Problem(Problem.Kind.DECISION_NEEDED, text)),
                         unusedFiles.stream().map(text -> new Problem(Problem.Kind.UNREADABLE_INPUT, text)))

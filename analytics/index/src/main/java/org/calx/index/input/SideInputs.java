@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.calx.index.DecimalMicros;
+import org.calx.index.internal.evidence.FrozenWeights;
 import org.calx.index.internal.evidence.ListedIndices;
 import org.calx.index.internal.evidence.RentalRow;
 import org.calx.table.Columns;
@@ -27,6 +28,7 @@ public final class SideInputs {
         return Accelerators.isHeader(header)
                 || hasRates(header)
                 || RentalRow.isHeader(header)
+                || FrozenWeights.isHeader(header)
                 || ListedIndices.isHeader(header);
     }
 

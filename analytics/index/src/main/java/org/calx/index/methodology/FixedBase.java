@@ -10,12 +10,15 @@ import org.calx.index.check.SeriesFigure;
 import org.calx.index.internal.evidence.OfferSources;
 
 /**
- * The value of a panel under {@code calx-4}. Each provider keeps the premium over the index with which it first appeared. So the same
+ * The value of a panel from {@code calx-4} on. Each provider keeps the premium over the index with which it first appeared. So the same
  * listings always give the same value, whatever was listed in between.
  */
 final class FixedBase {
     /** Above one owner's weight in the smallest panel, so that no owner counts beyond the others. */
     private static final double WINSOR_SHARE = 0.25;
+
+    /** Just over one, so that the highest and the lowest owner count as the next ones, and all others in full. */
+    private static final double WINSORISED_OWNERS = 1.000_001;
 
     /** How a collector marks the rows after a correction that the operator has declared. */
     private static final Pattern DECLARED_BREAK = Pattern.compile(OfferSources.VIA + ".*(/\\d{4}-\\d\\d-\\d\\d)$");
@@ -68,7 +71,9 @@ final class FixedBase {
                 .toArray();
         double median = new WeightedSample(values, weights).median();
         Arrays.setAll(values, at -> Math.clamp(values[at], median - rules.moveLimit(), median + rules.moveLimit()));
-        return new WeightedSample(values, weights).winsorisedMean(WINSOR_SHARE);
+        double share =
+                rules.separatesRents() ? Math.min(WINSOR_SHARE, WINSORISED_OWNERS / panel.groups()) : WINSOR_SHARE;
+        return new WeightedSample(values, weights).winsorisedMean(share);
     }
 
     private static double logPrice(Contribution one) {

@@ -115,12 +115,19 @@ public record Methodology(
     /** {@code calx-3} where one contributor of quotes is enough. */
     public static final Methodology CALX_3_FEW = CALX_2.variant("calx-3-few", 1);
 
-    /** Trades, then firm offers, take the weight from list prices as independent parties join. New venues use it. */
+    /** Trades, then firm offers, take the weight from list prices as independent parties join. */
     public static final Methodology CALX_4 = new Methodology(
             "calx-4", FIRST_DAY, Aggregation.MATCHED_CHAIN, true, 5, 0.05, 0.20, 0.30, 8, 0.12, 0, 0, 3, 5, true);
 
     /** {@code calx-4} where one contributor of quotes is enough. */
     public static final Methodology CALX_4_FEW = CALX_4.variant("calx-4-few", 1);
+
+    /** List prices and rents as separate indices. New venues use it. */
+    public static final Methodology CALX_5 = new Methodology(
+            "calx-5", FIRST_DAY, Aggregation.MATCHED_CHAIN, true, 5, 0.05, 0.20, 0.30, 8, 0.5, 0, 0, 3, 5, true);
+
+    /** {@code calx-5} where one contributor of quotes is enough. */
+    public static final Methodology CALX_5_FEW = CALX_5.variant("calx-5-few", 1);
 
     /** What is avoided: no row is thrown out, each provider counts once. */
     public static final Methodology PLAIN_MEDIAN = plain("plain-median", Aggregation.PLAIN_MEDIAN);
@@ -132,7 +139,18 @@ public record Methodology(
     public static final Methodology PLAIN_VWAP = plain("plain-vwap", Aggregation.PLAIN_VWAP);
 
     private static final List<Methodology> ALL = List.of(
-            CALX_1, CALX_2, CALX_1_FEW, PLAIN_MEDIAN, PLAIN_MEAN, PLAIN_VWAP, CALX_3, CALX_3_FEW, CALX_4, CALX_4_FEW);
+            CALX_1,
+            CALX_2,
+            CALX_1_FEW,
+            PLAIN_MEDIAN,
+            PLAIN_MEAN,
+            PLAIN_VWAP,
+            CALX_3,
+            CALX_3_FEW,
+            CALX_4,
+            CALX_4_FEW,
+            CALX_5,
+            CALX_5_FEW);
 
     private Methodology variant(String variantName, int minContributors) {
         return new Methodology(
@@ -153,14 +171,19 @@ public record Methodology(
                 monthTrades);
     }
 
-    /** Whether rentals adjust single fixings, and trades stay out of a chain that has quotes. */
+    /** Whether it takes files of rentals, and trades stay out of a chain that has quotes. */
     public boolean blendsRentals() {
         return equals(CALX_3) || equals(CALX_3_FEW) || prefersTrades();
     }
 
-    /** Whether trades and firm offers can take the whole weight, and quotes are compared with a fixed base instead of chained. */
+    /** Whether metered rentals can carry an index alone, and quotes are compared with a fixed base instead of chained. */
     public boolean prefersTrades() {
-        return equals(CALX_4) || equals(CALX_4_FEW);
+        return equals(CALX_4) || equals(CALX_4_FEW) || separatesRents();
+    }
+
+    /** Whether rentals make an index of their own, such as {@code H100-RENT}, and leave that of list prices alone. */
+    public boolean separatesRents() {
+        return equals(CALX_5) || equals(CALX_5_FEW);
     }
 
     /** Whether the part of a move that is beyond {@link #moveLimit} counts on the following days, instead of never. */

@@ -12,8 +12,10 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Reads a log of prints, checks the chain and every signature, and that a signature stands for every line, and gives what stands. */
 public final class PrintLogReader {
@@ -24,6 +26,7 @@ public final class PrintLogReader {
     private final List<Input> inputs = new ArrayList<>();
     private final Map<String, String> standing = new HashMap<>();
     private final Map<String, String> differences = new HashMap<>();
+    private final Set<String> open = new HashSet<>();
     private Instant asOf = Instant.MIN;
     private ZoneId zone = ZoneOffset.UTC;
     private String methodology = "";
@@ -79,7 +82,15 @@ public final class PrintLogReader {
             }
             case "input" -> inputs.add(new Input(cells[1], Path.of(line.body().split(",", 3)[2])));
             case "difference" -> differences.put(cells[2] + "," + cells[3], cells[4]);
-            default -> standing.put(cells[2] + "," + cells[3], cells[4]);
+            default -> {
+                String name = cells[2] + "," + cells[3];
+                standing.put(name, cells[4]);
+                if (PrintState.FINAL.name().equalsIgnoreCase(cells[0])) {
+                    open.remove(name);
+                } else {
+                    open.add(name);
+                }
+            }
         }
         if (line.signature().isEmpty()) {
             openLines++;
@@ -142,6 +153,11 @@ public final class PrintLogReader {
     /** The last print of each {@code date,index}: value, contributors, low, high, status. */
     public Map<String, String> standing() {
         return standing;
+    }
+
+    /** Whether the last print of a {@code date,index} is not final. */
+    public boolean isOpen(String name) {
+        return open.contains(name);
     }
 
     /** What the last run found beside final prints. */

@@ -16,7 +16,6 @@ import org.calx.index.input.ObservationReader;
 import org.calx.index.input.RowLog;
 import org.calx.index.input.SideInputs;
 import org.calx.index.internal.evidence.FixingWeigher;
-import org.calx.index.internal.evidence.ListedIndices;
 import org.calx.index.internal.evidence.RentalBlend;
 import org.calx.index.methodology.DayResult;
 import org.calx.index.methodology.Methodology;
@@ -78,7 +77,7 @@ public final class IndexRun {
                         + LocalDate.ofEpochDay(last) + ", more than " + DailyFixings.MAX_DAYS + " days");
             }
             Decisions decisions = Decisions.among(inputs);
-            weigher.addPeaks(ListedIndices.among(inputs));
+            weigher.read(inputs);
             writer.writeRates(rates.headMap(LocalDate.ofEpochDay(first)));
             for (int day = first; day <= last; day++) {
                 writer.writeRates(rates.subMap(LocalDate.ofEpochDay(day), LocalDate.ofEpochDay(day + 1L)));

@@ -17,6 +17,7 @@ import org.calx.index.methodology.IndexName;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintLog;
 import org.calx.index.print.PrintLogReader;
+import org.calx.table.internal.Underlying;
 
 /**
  * Verifies a published folder with nothing but its inputs: the chain and signatures of its log, the inputs' hashes, and every
@@ -135,7 +136,9 @@ public record Verification(List<String> faults, long prints, String publicKey) {
         log.standing().forEach((name, printed) -> {
             String now = computed.get(name);
             boolean said = now != null && now.equals(log.differences().get(name));
-            if (!printed.equals(now) && !said) {
+            // A dispute or a new relation can take away the only rentals behind a preliminary print.
+            boolean hasLapsed = now == null && Underlying.isOfRents(name) && log.isOpen(name);
+            if (!printed.equals(now) && !said && !hasLapsed) {
                 faults.add(name + " was printed as " + printed + ", the inputs give " + now);
             }
         });

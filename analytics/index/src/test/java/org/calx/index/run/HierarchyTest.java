@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.calx.index.SharedData;
 import org.calx.index.internal.evidence.FixingEvidence;
 import org.calx.index.methodology.Methodology;
 import org.calx.report.Seeds;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** {@code calx-4} on simulated prices. Unless a test says otherwise, seven clouds list 2.50. */
+/** {@code calx-4} and {@code calx-5} on simulated prices. Unless a test says otherwise, seven clouds list 2.50. */
 class HierarchyTest {
     private static final int DAYS = 31;
 
@@ -145,6 +147,70 @@ class HierarchyTest {
         assertThat(Market.value(fixings, 2 * DAYS)).isEqualTo(Market.value(fixings, 0));
         assertThat(FixingEvidence.read(folder.resolve("out"), Market.DAY))
                 .allMatch(row -> row.doubt().isEmpty());
+    }
+
+    /** Three renters are approved on day 1, and fifteen on day 2. Their votes lapse on day 9, and lists rise by a tenth on day 10. */
+    @Test
+    void approvalsMoveNoIndexAndRentsFallBackOnTheirLastSpread() throws IOException {
+        listWithARise();
+        rent(0, 0, 0, 1.85, 24, 0);
+        IntStream.range(0, 15).forEach(buyer -> rent(1, buyer, buyer % 3, 1.85, 24, buyer < 3 ? 1 : 0));
+        IntStream.range(0, 15).forEach(buyer -> rent(2, buyer, buyer % 3, 1.85, 24, 1));
+        rent(10, 0, 0, 0.01, 9_000, 1);
+        Map<String, String[]> fixings = compute(Methodology.CALX_5);
+
+        assertThat(IntStream.range(0, 10).mapToObj(day -> Market.value(fixings, day)))
+                .containsOnly(2.5);
+        assertThat(IntStream.of(0, 1, 2, 9, 10)
+                        .mapToObj(day -> fixings.get(Market.DAY.plusDays(day) + " H100-RENT"))
+                        .map(cells -> Double.parseDouble(cells[2]) + " " + cells[6]))
+                .containsExactly("1.85 plain", "1.85 plain", "1.85 trades", "1.85 model", "2.035 model");
+    }
+
+    /** Ten renters at 2.00 have half of the weight when it is frozen. Then twenty pay 2.00 and 3.00, and all leave. */
+    @Test
+    void aFrozenBlendMovesOnlyWithPrices() throws IOException {
+        listWithARise();
+        IntStream.range(0, 10).forEach(buyer -> rent(1, buyer, buyer % 2, 2, 24, 1));
+        IntStream.range(0, 20).forEach(buyer -> rent(2, buyer, buyer % 2, 2, 24, 1));
+        IntStream.range(0, 20).forEach(buyer -> rent(3, buyer, buyer % 2, 3, 24, 1));
+        List<Path> inputs = List.of(
+                market.write(folder),
+                Files.write(folder.resolve("rentals.csv"), rentals),
+                Files.writeString(
+                        folder.resolve("frozen.csv"), "weights_frozen_after\n" + Market.DAY.plusDays(1) + "\n"));
+        Map<String, String[]> fixings = Market.fixings(inputs, Methodology.CALX_4, folder.resolve("out"));
+
+        assertThat(IntStream.of(0, 1, 2, 3, 10).mapToObj(day -> Market.value(fixings, day)))
+                .containsExactly(2.5, 2.25, 2.25, 2.75, 3.025);
+        assertThat(evidence(10).doubt()).isEmpty();
+    }
+
+    @ParameterizedTest
+    // From two movers on, the fixing is the owners' geometric mean.
+    @CsvSource({"5, 1, 3.5, 2.5", "20, 1, 3.5, 2.5", "20, 1, 1.5, 2.5", "20, 2, 3.5, 2.5855", "20, 4, 2, 2.3909"})
+    void twoOwnersMoveTheListIndexAndOneDoesNot(int owners, int movers, double price, double fixing)
+            throws IOException {
+        for (int owner = 0; owner < owners; owner++) {
+            offer(0, owner, "US", 1, 2.5);
+            offer(1, owner, "US", 1, owner < movers ? price : 2.5);
+        }
+        assertThat(Market.value(compute(Methodology.CALX_5), 1)).isCloseTo(fixing, within(0.0005));
+    }
+
+    /** These list prices are real. */
+    @Test
+    void theListIndexRoseInTheSummerOf2026() throws IOException {
+        Map<String, String[]> fixings = Market.fixings(
+                List.of(SharedData.file("gpu_rental_prices_open/gpu_rental_open.csv.gz")), Methodology.CALX_5, folder);
+
+        assertThat(Market.value(fixings, LocalDate.of(2026, 8, 6), "H100"))
+                .isGreaterThan(1.04 * Market.value(fixings, LocalDate.of(2026, 7, 6), "H100"));
+    }
+
+    private void listWithARise() {
+        IntStream.range(0, DAYS).forEach(day -> IntStream.range(0, 7)
+                .forEach(owner -> offer(day, owner, "US", 1, day < 10 ? 2.5 : 2.75)));
     }
 
     private void list(int owners) {

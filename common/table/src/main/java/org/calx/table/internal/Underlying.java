@@ -17,6 +17,9 @@ public record Underlying(String benchmark, String model, String region, String c
     /** The currency of a GPU index whose name states none. */
     public static final String PLAIN_CURRENCY = "USD";
 
+    /** Ends the name of an index of the venue's own rents, as in {@code H100.EU-RENT}. */
+    public static final String RENTS = "-RENT";
+
     private static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
             .map(Currency::getCurrencyCode)
             .collect(Collectors.toSet());
@@ -35,6 +38,11 @@ public record Underlying(String benchmark, String model, String region, String c
         boolean hasCurrency = parts.length > 1 && isCurrency(parts[parts.length - 1]);
         String region = parts.length > (hasCurrency ? 2 : 1) ? parts[1] : "";
         return new Underlying(name, parts[0], region, hasCurrency ? parts[parts.length - 1] : PLAIN_CURRENCY);
+    }
+
+    /** Whether an index is one of the venue's own rents. */
+    public static boolean isOfRents(String index) {
+        return index.endsWith(RENTS);
     }
 
     /** Whether a text is an ISO 4217 code. */

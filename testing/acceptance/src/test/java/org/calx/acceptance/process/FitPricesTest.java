@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.index.input.ObservationCsv;
+import org.calx.index.print.PrintLog;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.AfterEach;
@@ -78,7 +80,7 @@ class FitPricesTest {
         quotesChangeNoSecurity(provider);
         listingChangesNoCollateral(provider);
         theMakerFollowsTheIndex();
-        rentsMoveTheIndexAndRelistingDoesNot();
+        rentsHaveTheirOwnIndex();
     }
 
     private void quotesChangeNoSecurity(Client provider) {
@@ -154,7 +156,7 @@ class FitPricesTest {
         }
     }
 
-    private void rentsMoveTheIndexAndRelistingDoesNot() {
+    private void rentsHaveTheirOwnIndex() {
         assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
         assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
         for (int renter = 0; renter < 20; renter++) {
@@ -170,16 +172,21 @@ class FitPricesTest {
         moveTo(1, "19:00");
         moveTo(1, "20:01");
         assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
-        Poll.slowlyUntil(
-                "status asks for approvals",
-                () -> venue.run("status DIR").text().contains("compliance has not approved"));
-
         Client officer = venue.client(0, "compliance");
         IntStream.rangeClosed(1, accounts).forEach(account -> approve(officer, account));
         moveTo(1, "20:30");
-        Poll.slowlyUntil("the index has risen by 56 %", () -> ticker(PUSHED, "index_price") == 3.9);
-        Poll.slowlyUntil("Hedge knows why", () -> tracking().get("trade_weight").asDouble() == 1);
+        Poll.slowlyUntil("approved rents are printed", () -> prints().contains(
+                        ",H100-RENT,3.900000,3,3.900000,3.900000,trades"));
+        assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
         venue.succeed("index verify " + folder.resolve("v/index/out"));
+    }
+
+    private String prints() {
+        try {
+            return Files.readString(folder.resolve("v/index/out").resolve(PrintLog.FILE));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void writePrices() throws IOException {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
 import org.calx.app.config.ConfigFile;
+import org.calx.index.methodology.Methodology;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.venue.VenueFolder;
@@ -133,11 +134,13 @@ final class Risks {
                     "services.index.review { window = 20h, compute-factor = 3, power-factor = 4 }");
         }
         if (Readiness.isEnabled(file, "index")
-                && !file.text("services.index.methodology", "").startsWith("calx-4")) {
+                && Methodology.named(file.text("services.index.methodology", ""))
+                        .filter(Methodology::prefersTrades)
+                        .isEmpty()) {
             edit(
                     "methodology",
-                    "The index follows list prices, not rents, and one source can lift it by relisting. Open contracts keep it; docs/quant/benchmarks.md says how to change it once there are none.",
-                    "services.index { methodology = calx-4, rentals = true, review.min-position-lots = 200 }");
+                    "One source can lift the index by relisting. Open contracts keep it; docs/quant/benchmarks.md says how to change it once there are none.",
+                    "services.index { methodology = calx-5, rentals = true, review.min-position-lots = 200 }");
         }
         boolean hasFeed = file.has("services.index.collectors")
                 || file.has("services.index.push-keys")

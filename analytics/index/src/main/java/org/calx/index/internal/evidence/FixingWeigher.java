@@ -10,7 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.index.DecimalMicros;
@@ -23,8 +23,9 @@ import org.calx.index.methodology.Fixing;
 import org.calx.index.methodology.Methodology;
 import org.calx.table.internal.Commodity;
 import org.calx.table.internal.PeakHours;
+import org.calx.table.internal.Underlying;
 
-/** The last step of a run's day. It applies the {@link InputHierarchy} if the methodology has one, and writes the {@link FixingEvidence}. */
+/** The last step of a run's day. It applies the {@link InputHierarchy} or adds each {@link RentIndex}, and writes the {@link FixingEvidence}. */
 public final class FixingWeigher implements AutoCloseable {
     private final Methodology rules;
     private final BufferedWriter file;
@@ -38,6 +39,8 @@ public final class FixingWeigher implements AutoCloseable {
     private final Map<String, FixingEvidence> lastDoubted = new TreeMap<>();
 
     private final Map<String, InputHierarchy> peaks = new HashMap<>();
+    private final Map<String, RentIndex> rents = new HashMap<>();
+    private LocalDate frozenAfter;
 
     /** Starts the file in a run's folder. */
     public FixingWeigher(Methodology rules, Path folder) throws IOException {
@@ -46,11 +49,14 @@ public final class FixingWeigher implements AutoCloseable {
         file.write(FixingEvidence.HEADER + "\n");
     }
 
-    /** Adds the peak indices among these names, before the first day. They need a methodology in which rentals can take the weight. */
-    public void addPeaks(Set<String> indices) {
-        indices.stream()
+    /** Reads the {@link FrozenWeights} and the peak indices of the {@link ListedIndices}, before the first day. */
+    public void read(List<Path> inputs) {
+        // Where rents have their own index, they never get a weight in that of list prices.
+        frozenAfter = rules.separatesRents() ? LocalDate.MIN : FrozenWeights.among(inputs);
+        ListedIndices.among(inputs).stream()
+                .map(index -> index.replace(Underlying.RENTS, ""))
                 .filter(index -> rules.prefersTrades() && Commodity.ofIndex(index) == Commodity.PEAK)
-                .forEach(index -> peaks.put(index, new InputHierarchy()));
+                .forEach(index -> peaks.put(index, new InputHierarchy(frozenAfter)));
     }
 
     /**
@@ -62,7 +68,7 @@ public final class FixingWeigher implements AutoCloseable {
     public DayResult apply(DayResult day, List<SeriesFigure> figures, Map<String, List<RentalRow>> rentals)
             throws IOException {
         Map<String, List<SeriesFigure>> byIndex = byIndex(figures);
-        byIndex.keySet().forEach(index -> benchmarks.computeIfAbsent(index, _ -> new InputHierarchy()));
+        byIndex.keySet().forEach(index -> benchmarks.computeIfAbsent(index, _ -> new InputHierarchy(frozenAfter)));
         // A chain measures the benchmark configuration, so the prices that are adjusted to it are inputs too.
         Map<String, LongSummaryStatistics> ranges = day.weights().stream()
                 .filter(_ -> !rules.prefersTrades())
@@ -96,7 +102,25 @@ public final class FixingWeigher implements AutoCloseable {
                     .toList();
             fixings.replaceAll(one -> one.status() == Fixing.Status.COMPOSITE ? composite(one, members) : one);
         }
+        if (rules.separatesRents()) {
+            fixings.addAll(rents(fixings, rentals));
+        }
         return new DayResult(fixings, day.weights(), day.changes(), day.estimate());
+    }
+
+    private List<Fixing> rents(List<Fixing> lists, Map<String, List<RentalRow>> rentals) throws IOException {
+        List<Fixing> fixings = new ArrayList<>();
+        for (Fixing listed : lists) {
+            String index = listed.index();
+            if (rentals.containsKey(index) || rents.containsKey(index)) {
+                Optional<InputHierarchy.Weighed> value = rents.computeIfAbsent(index, _ -> new RentIndex())
+                        .next(listed, rentals.getOrDefault(index, List.of()));
+                if (value.isPresent()) {
+                    fixings.add(record(value.get(), new LongSummaryStatistics()));
+                }
+            }
+        }
+        return fixings;
     }
 
     private static Map<String, List<SeriesFigure>> byIndex(List<SeriesFigure> figures) {
@@ -127,6 +151,10 @@ public final class FixingWeigher implements AutoCloseable {
         figures.forEach(figure -> range.accept(figure.priceMicros()));
         if (!quoted.status().isObserved()) {
             range.accept(quoted.valueMicros());
+        }
+        if (quoted.epochDay() > frozenAfter.toEpochDay() && result.weights().offers() > 0) {
+            // The spread of firm offers outlasts them.
+            range.accept(result.fixing().valueMicros());
         }
         return result;
     }

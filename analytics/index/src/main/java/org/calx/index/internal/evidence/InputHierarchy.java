@@ -1,5 +1,6 @@
 package org.calx.index.internal.evidence;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.calx.index.check.SeriesFigure;
@@ -21,22 +22,35 @@ final class InputHierarchy {
 
     private final RecentDeals trades = new RecentDeals(TRADE_DAYS);
     private final RecentDeals offers = new RecentDeals(1);
+    private final LocalDate frozenAfter;
     private double tradeVotes;
     private long tradedMicros;
+    private double offerVotes;
+
+    /** The prices of trades and of firm offers over the quotes, on the last day with enough votes. */
+    private double tradeFactor = 1;
+
+    private double offerFactor = 1;
+
+    /**
+     * Starts without deals.
+     *
+     * @param frozenAfter the last day on which weights follow the votes
+     */
+    InputHierarchy(LocalDate frozenAfter) {
+        this.frozenAfter = frozenAfter;
+    }
 
     /** Weighs the index's on-demand figures and its rentals of the next day. */
     Weighed weigh(Fixing quoted, List<SeriesFigure> figures, List<RentalRow> rentals) {
         add(quoted, figures, rentals);
         Votes traded = trades.votesOn(quoted.epochDay());
         Votes offered = offers.votesOn(quoted.epochDay());
-        tradedMicros = traded.medianMicros(Votes.weight(tradeVotes) == 0 ? quoted.valueMicros() : tradedMicros);
-        tradeVotes = traded.countAfter(tradeVotes);
+        follow(quoted, traded, offered);
         double tradeWeight = Votes.weight(tradeVotes);
-        double offerWeight = (1 - tradeWeight) * Votes.weight(offered.count());
-        double factor = 1
-                + tradeWeight * ((double) tradedMicros / quoted.valueMicros() - 1)
-                + offerWeight * ((double) offered.medianMicros(quoted.valueMicros()) / quoted.valueMicros() - 1);
-        boolean isQuoted = tradeWeight + offerWeight < MAJORITY;
+        double offerWeight = (1 - tradeWeight) * Votes.weight(offerVotes);
+        double factor = 1 + tradeWeight * (tradeFactor - 1) + offerWeight * (offerFactor - 1);
+        boolean isQuoted = tradeWeight + offerWeight < MAJORITY || traded.count() + offered.count() == 0;
         Fixing.Status firmStatus = tradeWeight < offerWeight ? Fixing.Status.EXECUTABLE : Fixing.Status.TRADES;
         long costGpuHours = cheaper(costGpuHours(traded, tradeWeight), costGpuHours(offered, offerWeight));
         return new Weighed(
@@ -51,6 +65,24 @@ final class InputHierarchy {
                         quoted.generated()),
                 new FixingEvidence.Weights(
                         traded.count(), tradeWeight == 0 ? 0 : tradedMicros, tradeWeight, offerWeight, costGpuHours));
+    }
+
+    /** Under frozen weights, a level with too few votes keeps its last spread to the quotes. */
+    private void follow(Fixing quoted, Votes traded, Votes offered) {
+        boolean isFrozen = quoted.epochDay() > frozenAfter.toEpochDay();
+        if (isFrozen && Votes.weight(traded.count()) == 0) {
+            tradedMicros = Math.round(tradeFactor * quoted.valueMicros());
+        } else {
+            tradedMicros = traded.medianMicros(Votes.weight(tradeVotes) == 0 ? quoted.valueMicros() : tradedMicros);
+            tradeFactor = (double) tradedMicros / quoted.valueMicros();
+        }
+        if (!isFrozen || Votes.weight(offered.count()) > 0) {
+            offerFactor = (double) offered.medianMicros(quoted.valueMicros()) / quoted.valueMicros();
+        }
+        if (!isFrozen) {
+            tradeVotes = traded.countAfter(tradeVotes);
+            offerVotes = offered.count();
+        }
     }
 
     /** Weighs the rentals of a day's peak hours. The fixing of all hours keeps the rest, with its own inputs and its cost of being moved. */

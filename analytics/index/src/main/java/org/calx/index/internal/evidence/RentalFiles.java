@@ -34,9 +34,12 @@ public final class RentalFiles {
     private static final Duration INDICATIVE_INTERVAL = Duration.ofMinutes(15);
 
     private final boolean isMetered;
+    private final boolean isBlended;
     private final Path folder;
     private final Path lastFinalFile;
     private final Path listedFile;
+    private final Path frozenFile;
+    private boolean hasProducts;
     private Set<String> wanted = Set.of();
     private Set<String> listed = Set.of();
     private Instant nextRead = Instant.MIN;
@@ -48,7 +51,9 @@ public final class RentalFiles {
     /** Creates the folder only once there is a source. */
     public RentalFiles(Path folder, Methodology rules) {
         isMetered = rules.prefersTrades();
+        isBlended = isMetered && !rules.separatesRents();
         this.folder = folder;
+        frozenFile = folder.resolve("frozen.csv");
         lastFinalFile = folder.resolve("last-final-date");
         listedFile = folder.resolve("listed.csv");
     }
@@ -60,6 +65,7 @@ public final class RentalFiles {
 
     /** Sets the benchmarks of the venue's compute products. Rentals of CPU and peak hours are kept only for those. */
     public void want(Set<String> benchmarks) {
+        hasProducts = !benchmarks.isEmpty();
         wanted = benchmarks.stream()
                 .filter(index -> Set.of(Commodity.CPU, Commodity.PEAK).contains(Commodity.ofIndex(index)))
                 .collect(Collectors.toSet());
@@ -80,7 +86,12 @@ public final class RentalFiles {
             }
             listed = all;
         }
-        return readDue(now, zone, isRunDue || isListing) || isListing;
+        // Deals settle on a venue's blend, so a change of its weights would move money although no price has changed.
+        boolean isFreezing = isBlended && hasProducts && !StrictFiles.exists(frozenFile);
+        if (isFreezing) {
+            FrozenWeights.write(frozenFile, lastDue(now, zone));
+        }
+        return readDue(now, zone, isRunDue || isListing) || isListing || isFreezing;
     }
 
     private boolean readDue(Instant now, ZoneId zone, boolean isRunDue) throws IOException {
@@ -155,13 +166,14 @@ public final class RentalFiles {
         return pools;
     }
 
-    /** The months, oldest first, and then the {@link ListedIndices}. */
+    /** The months, oldest first, and then the {@link FrozenWeights} and the {@link ListedIndices}. */
     public List<Path> inputs() throws IOException {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
         try (Stream<Path> files = Files.list(folder)) {
             return files.filter(file -> file.equals(listedFile)
+                            || file.equals(frozenFile)
                             || file.getFileName().toString().matches("\\d{4}-\\d{2}\\.csv"))
                     .sorted()
                     .toList();

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.calx.index.internal.evidence.RecentDeals.Deal;
 import org.calx.index.internal.evidence.RecentDeals.Voter;
+import org.calx.table.internal.Underlying;
 
 /**
  * The weights, from 0 to 1, that one day's rentals could have in a benchmark. They show the operator why it ignores a busy market.
@@ -20,7 +21,7 @@ public record RentalPool(double weight, double approvedWeight, double realWeight
     /** Less is not worth an operator's time. */
     private static final double MIN_MISSING_WEIGHT = 0.5;
 
-    /** The pools of one day's rentals, by benchmark. */
+    /** The pools of one day's rentals, by index of rents. */
     static Map<String, RentalPool> of(List<RentalRow> rentals) {
         Map<String, List<RentalRow>> byIndex = new HashMap<>();
         rentals.stream().filter(row -> RentalRow.ON_DEMAND.equals(row.term())).forEach(row -> row.indices()
@@ -28,7 +29,7 @@ public record RentalPool(double weight, double approvedWeight, double realWeight
                         byIndex.computeIfAbsent(index, _ -> new ArrayList<>()).add(row)));
         Map<String, RentalPool> pools = new HashMap<>();
         byIndex.forEach((index, rows) -> pools.put(
-                index,
+                index + Underlying.RENTS,
                 new RentalPool(
                         weightOf(rows, _ -> true),
                         weightOf(rows, RentalRow::approved),

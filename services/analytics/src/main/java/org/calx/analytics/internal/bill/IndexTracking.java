@@ -25,7 +25,10 @@ public record IndexTracking(
         Optional<String> warning,
 
         @Field("The warning in words, with the firm contract as the alternative.")
-        Optional<String> advice) {
+        Optional<String> advice,
+
+        @Field("With a warning: a listed product on the same model whose index has none.")
+        Optional<String> fittingProduct) {
     /** Ends every warning. */
     static final String ALTERNATIVE = " A firm contract fixes the rent itself: ask for one with calx tender post.";
 
@@ -56,6 +59,19 @@ public record IndexTracking(
                 venue,
                 own,
                 warning.map(Map.Entry::getKey),
-                warning.map(reason -> product + ": the index " + reason.getValue() + "." + ALTERNATIVE));
+                warning.map(reason -> product + ": the index " + reason.getValue() + "." + ALTERNATIVE),
+                Optional.empty());
+    }
+
+    /** The same, with the advice to use another product. */
+    public IndexTracking suggesting(String other) {
+        return new IndexTracking(
+                product,
+                tradeWeight,
+                venue,
+                own,
+                warning,
+                advice.map(text -> text + " Or hedge with " + other + ", whose index fits."),
+                Optional.of(other));
     }
 }

@@ -22,6 +22,7 @@ import org.calx.model.Fixing;
 import org.calx.model.ProductParameters;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RiskRules;
+import org.calx.table.internal.Underlying;
 import org.calx.view.Listings;
 import org.calx.view.ProductView;
 import org.calx.view.PublishedFixing;
@@ -98,6 +99,19 @@ public record IndexState(
                 .isAfter(today.minusDays(MAX_AGE_DAYS)));
     }
 
+    /** The hours of a month that must be mispriced to move a value; 0 if no trades carry it, or if it is too old. */
+    long monthCostHours(IndexValue value) {
+        return evidence.getOrDefault(value.index(), List.of()).stream()
+                .filter(row -> row.date().equals(value.date()))
+                .mapToLong(IndexState::monthCostHours)
+                .findFirst()
+                .orElse(0);
+    }
+
+    private static long monthCostHours(FixingEvidence row) {
+        return (long) (row.weights().costGpuHours() * MONTH_DAYS);
+    }
+
     /** What the operator must do so that a product's index follows the venue's rents; empty if it does, or if too few rent. */
     public Optional<String> advice(ProductView product, Map<String, RentalPool> pools) {
         String benchmark = terms.underlyings().apply(product.spec).benchmark();
@@ -161,14 +175,20 @@ public record IndexState(
         if (minLots == 0 || row.weights().costGpuHours() == 0) {
             return 0;
         }
-        long freeHours = (long) (row.weights().costGpuHours() * MONTH_DAYS) - stakedHours.getAsLong();
+        long freeHours = monthCostHours(row) - stakedHours.getAsLong();
         return listings.live().stream()
                 .filter(each -> each.product == product && (each.isWholeMonth() || product.spec.isPerpetual()))
                 .mapToLong(each -> each.spec.unitsPerLot())
                 .filter(hours -> hours > 0)
                 .map(hours -> freeHours / hours)
-                .map(lots -> Math.clamp(lots - lots % LIMIT_STEP_LOTS, minLots, ProductParameters.MAX_LOTS))
+                .map(lots -> Math.clamp(
+                        lots - lots % LIMIT_STEP_LOTS, floorLots(row, lots, minLots), ProductParameters.MAX_LOTS))
                 .min()
                 .orElse(0);
+    }
+
+    /** An index of rents has no minimum that would let a ring gain. A limit of 0 would mean none, so one lot stays. */
+    private static long floorLots(FixingEvidence row, long breakEvenLots, int minLots) {
+        return Underlying.isOfRents(row.index()) ? Math.clamp(breakEvenLots, 1, minLots) : minLots;
     }
 }

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import org.calx.api.client.SigningKey;
 import org.calx.app.config.ConfigFile;
 import org.calx.index.input.ObservationCsv;
+import org.calx.index.internal.evidence.FrozenWeights;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.push.IndexService;
 import org.calx.index.run.Verification;
@@ -205,6 +206,7 @@ class VenueRentalsTest {
 
         assertThat(fixingMicros(PRELIMINARY.plusSeconds(1))).isEqualTo(2_250_000);
         assertThat(index.fixings(DATE).toString()).contains(",CPU,0.050000,", ",H100PEAK,2.625000,");
+        assertThat(FrozenWeights.among(index.rentals().inputs())).isEqualTo(DATE);
     }
 
     @Test

@@ -42,10 +42,18 @@ import tools.jackson.databind.node.ObjectNode;
 class RisingRentsTest {
     private static final LocalDate FIRST = LocalDate.of(2026, 8, 31);
     private static final String FUTURE = "'instrument_name': 'H100-30SEP26'";
-    private static final String PRODUCT = "'product': 'H100'";
 
-    /** Four GPUs for 720 hours at 1.25 more. */
-    private static final double EXTRA_RENT = 3_600;
+    private static final String RENT_FUTURE = "'instrument_name': 'H100RENT-30SEP26'";
+
+    /** Ten renters' first 32 hours, spread over a week, support a position of one lot. */
+    private static final String RENT_PRODUCT = """
+            products.H100RENT = ${products.H100} { benchmark = H100-RENT }
+            markets.COMPUTE.months.H100RENT { count = 3, units = 730 }
+            services.index.review.min-position-lots = 1
+            """;
+
+    /** One GPU for 720 hours at 1.25 more. */
+    private static final double EXTRA_RENT = 900;
 
     @TempDir
     Path folder;
@@ -63,8 +71,9 @@ class RisingRentsTest {
 
     @Test
     void twentyRentersCarryTheIndexAndOneMoreCannotMoveIt() {
-        hedge(20);
-        assertThat(tracking().has("warning")).isFalse();
+        hedge(20, RENT_PRODUCT);
+        assertThat(tracking("H100RENT").has("warning")).isFalse();
+        assertThat(tracking().get("fitting_product").asString()).isEqualTo("H100RENT");
         // 80 GPUs ran for 8 hours, and there are 128.
         assertThat(world.staff()
                         .read("public/analytics.get_barometer", "")
@@ -77,22 +86,26 @@ class RisingRentsTest {
                 .isCloseTo(640.0 / (128 * 24), within(0.001));
         raiseRents(72);
         moveTo(1, 17);
-        assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
-        assertThat(index().get("indicative_index_price").asDouble()).isEqualTo(3.75);
+        assertThat(index("H100RENT").get("index_price").asDouble()).isEqualTo(2.5);
+        assertThat(index("H100RENT").get("indicative_index_price").asDouble()).isEqualTo(3.75);
         assertThat(renters.getLast()
                         .api()
-                        .attempt("private/buy", FUTURE + ", 'amount': 201, 'price': 2.40")
+                        .attempt("private/buy", RENT_FUTURE + ", 'amount': 2, 'price': 2.40")
                         .error())
                 .hasMessage("POSITION_LIMIT");
 
         clusters.all().forEach(cluster -> ask(cluster, 9));
         rent(customer("pusher"), 32, 24);
         moveTo(1, 21);
-        assertThat(index().get("index_price").asDouble()).isEqualTo(3.75);
-        assertThat(tracking().at("/own/recovered").asDouble()).isEqualTo(1);
+        assertThat(index("H100RENT").get("index_price").asDouble()).isEqualTo(3.75);
+        assertThat(tracking("H100RENT").at("/own/recovered").asDouble()).isEqualTo(1);
         moveTo(2, 21);
-        assertThat(index().get("index_price").asDouble()).isEqualTo(3.75);
-        assertThat(world.staff().read("public/ticker", FUTURE).get("mark_price").asDouble())
+        assertThat(index("H100RENT").get("index_price").asDouble()).isEqualTo(3.75);
+        assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
+        assertThat(world.staff()
+                        .read("public/ticker", RENT_FUTURE)
+                        .get("mark_price")
+                        .asDouble())
                 .isGreaterThan(2.5 + 0.8 * 1.25);
         world.venue()
                 .calx("index", "verify", world.venue().folder().resolve("index/out"))
@@ -102,14 +115,17 @@ class RisingRentsTest {
     @Test
     @Tag("long")
     void theSettledHedgeRecoversTheRise() {
-        Customer dealer = hedge(20);
+        Customer dealer = hedge(20, RENT_PRODUCT);
+        moveTo(1, 9);
+        dealer.api().call("private/sell", RENT_FUTURE + ", 'amount': 1, 'price': 2.50");
+        renters.getFirst().api().call("private/buy", RENT_FUTURE + ", 'amount': 1, 'price': 2.50");
         double before = dealer.money("equity").doubleValue();
         raiseRents(15 * 24);
         moveTo(16, 10);
         renters.forEach(renter -> rent(renter, 4, 15 * 24));
         moveTo(32, 21);
         assertThat(world.staff()
-                        .read("public/get_last_settlements_by_instrument", FUTURE + ", 'type': 'delivery'")
+                        .read("public/get_last_settlements_by_instrument", RENT_FUTURE + ", 'type': 'delivery'")
                         .get("settlements"))
                 .isNotEmpty();
         double recovered = (before - dealer.money("equity").doubleValue()) / EXTRA_RENT;
@@ -120,9 +136,10 @@ class RisingRentsTest {
     @Test
     void statusAsksForApprovalsAndThenNobodyGainsByRentingOrRelisting() {
         approves = false;
-        Customer dealer = hedge(20);
+        Customer dealer = hedge(20, RENT_PRODUCT + "services.index.review.min-position-lots = 200");
         assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
-        assertThat(world.venue().status().out()).contains("H100 leaves out rentals", "compliance has not approved");
+        assertThat(world.venue().status().out())
+                .contains("H100-RENT leaves out rentals", "compliance has not approved");
 
         // It also owns the cloud that relists, and buys all that the limit allows.
         Customer pusher = customer("pusher");
@@ -137,8 +154,15 @@ class RisingRentsTest {
         rent(pusher, 4, 8);
         moveTo(1, 22);
 
-        assertThat(world.venue().status().out()).doesNotContain("leaves out rentals");
-        assertThat(tracking().get("trade_weight").asDouble()).isEqualTo(1);
+        assertThat(world.venue().status().out())
+                .doesNotContain("leaves out rentals")
+                .contains("H100-RENT is not listed yet");
+        assertThat(tracking().has("fitting_product")).isFalse();
+        assertThat(renters.getFirst()
+                        .api()
+                        .attempt("public/ticker", RENT_FUTURE)
+                        .error())
+                .isNotNull();
         assertThat(index().get("index_price").asDouble()).isEqualTo(2.5);
         // It has paid for 32 hours at 3.00. As the deciding vote, it would have gained 71,540.
         assertThat(pusher.money("equity").subtract(before).doubleValue()).isCloseTo(-96, within(1.0));
@@ -146,7 +170,7 @@ class RisingRentsTest {
 
     @Test
     void aPlanReadsTheVenuesOwnBill() {
-        hedge(4);
+        hedge(4, "");
         Customer committed = customer("committed");
         rent(committed, 8, 12 * 24);
         // The bill has hours once they are paid.
@@ -174,7 +198,7 @@ class RisingRentsTest {
 
     @Test
     void aThinVenueWarnsBeforeTheRise() {
-        hedge(4);
+        hedge(4, "");
         assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
         assertThat(tracking().get("advice").asString()).contains("firm contract");
         raiseRents(8);
@@ -227,8 +251,8 @@ class RisingRentsTest {
     }
 
     /** Plays the last day of August, and returns the seller of the hedge. */
-    private Customer hedge(int renterCount) {
-        open("");
+    private Customer hedge(int renterCount, String setting) {
+        open(setting);
         clusters = new Clusters(world);
         world.watch(List.of(clusters, new Check() {
             @Override
@@ -324,10 +348,18 @@ class RisingRentsTest {
     }
 
     private JsonNode index() {
-        return world.staff().read("public/get_index_price", "'index_name': 'H100'");
+        return index("H100");
+    }
+
+    private JsonNode index(String product) {
+        return world.staff().read("public/get_index_price", "'index_name': '" + product + "'");
     }
 
     private JsonNode tracking() {
-        return renters.getFirst().api().read("private/analytics.get_own_tracking", PRODUCT);
+        return tracking("H100");
+    }
+
+    private JsonNode tracking(String product) {
+        return renters.getFirst().api().read("private/analytics.get_own_tracking", "'product': '" + product + "'");
     }
 }
