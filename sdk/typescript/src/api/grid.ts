@@ -56,6 +56,7 @@ export type DiskRestore = { disk_id: number; archive: string; is_same_image: boo
 export type DiskSave = { disk_id: number; version: number; is_final: boolean };
 export type DiskTransfers = { saves: Array<DiskSave>; restores: Array<DiskRestore> };
 export type DiskView = { name: string; disk_gb: number; is_at_provider: boolean; is_busy: boolean; problem?: string; copy?: SavedCopy; is_copy_current: boolean; volumes: Array<string> };
+export type DistanceSales = { year: number; country: string; currency: string; net: Decimal };
 export type Document = { number: string; title: string; month: string; issued: string; currency: string; tax: Decimal; total: Decimal; html: string; ubl?: string };
 export type Downtime = { node?: string; start_s: number; end_s: number };
 export type DrawnSlot = { lease_id: number; workload_lease_id: number; node: string; units: number; from_s: number; to_s: number };
@@ -233,6 +234,7 @@ export type Methods = {
   /** Returns the data of a month's invoice for rented machines. */ 'private/grid.get_invoice': { params: { month: string; buyer: Party }; result: Invoice };
   /** Lists up to 1000 of the papers that were issued for a month, by number. */ 'private/grid.get_papers': { params: { month: string; offset?: number }; result: Array<IssuedPaper> };
   /** Lists the same papers as `get_papers`, with what a VAT return needs. */ 'private/grid.get_paper_taxes': { params: { month: string; offset?: number }; result: Array<PaperTax> };
+  /** Sums the sales to consumers in other EU states, by year, state and currency. */ 'private/grid.get_distance_sales': { params: { years?: number }; result: Array<DistanceSales> };
   /** Returns an issued paper as a page to print. */ 'private/grid.get_paper': { params: { number: string; buyer?: Party; language?: "en" | "zh" }; result: Paper };
   /** Lists up to 200 of the account's issued papers, newest first. */ 'private/grid.get_own_papers': { params: { month?: string; offset?: number }; result: Array<OwnPaper> };
   /** Returns one of the account's papers, as a page and in UBL. */ 'private/grid.get_own_document': { params: { number: string; language?: "en" | "zh" }; result: Document };

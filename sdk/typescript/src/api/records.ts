@@ -7,6 +7,7 @@ export type BillingDetails = { name: string; address: string; country: string; t
 export type BookBalance = { currency: string; account: string; opening: Decimal; closing: Decimal };
 export type BookLine = { date: string; currency: string; kind: string; account: string; amount: Decimal };
 export type ClientMoney = { date: string; currency: string; parts: Array<NamedAmount>; owed: Decimal; bank: Decimal; statement_date?: string; suspense: Decimal; excess: Decimal; sweepable: Decimal };
+export type DistanceSales = { year: number; country: string; currency: string; net: Decimal };
 export type Document = { number: string; title: string; month: string; issued: string; currency: string; tax: Decimal; total: Decimal; html: string; ubl?: string };
 export type HistoryPage = { rows: Array<unknown>; continuation?: string; total?: number; complete_from?: number };
 export type Invoice = { reference: string; month: string; complete: boolean; seller: Party; buyer: Party; currency: string; rate: Decimal; lines: Array<Line>; net: Decimal; tax: Decimal; gross: Decimal };
@@ -46,6 +47,7 @@ export type Methods = {
   /** Numbers a finished month's invoice and credit note for exchange fees. */ 'private/records.issue_papers': { params: { month: string; currency: "USD" | "EUR" | "CNY"; buyer: Party; correct?: boolean; language?: "en" | "zh" }; result: Array<Paper> };
   /** Lists up to 1000 of the papers that were issued for a month, by number. */ 'private/records.get_papers': { params: { month: string; offset?: number }; result: Array<IssuedPaper> };
   /** Lists the same papers as `get_papers`, with what a VAT return needs. */ 'private/records.get_paper_taxes': { params: { month: string; offset?: number }; result: Array<PaperTax> };
+  /** Sums the sales to consumers in other EU states, by year, state and currency. */ 'private/records.get_distance_sales': { params: { years?: number }; result: Array<DistanceSales> };
   /** Returns an issued paper as a page to print. */ 'private/records.get_paper': { params: { number: string; buyer?: Party; language?: "en" | "zh" }; result: Paper };
   /** Lists up to 200 of the account's issued papers, newest first. */ 'private/records.get_own_papers': { params: { month?: string; offset?: number }; result: Array<OwnPaper> };
   /** Returns one of the account's papers, as a page and in UBL. */ 'private/records.get_own_document': { params: { number: string; language?: "en" | "zh" }; result: Document };

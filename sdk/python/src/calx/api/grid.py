@@ -66,6 +66,7 @@ DiskRestore = TypedDict("DiskRestore", {"disk_id": "int", "archive": "str", "is_
 DiskSave = TypedDict("DiskSave", {"disk_id": "int", "version": "int", "is_final": "bool"})
 DiskTransfers = TypedDict("DiskTransfers", {"saves": "list[DiskSave]", "restores": "list[DiskRestore]"})
 DiskView = TypedDict("DiskView", {"name": "str", "disk_gb": "int", "is_at_provider": "bool", "is_busy": "bool", "problem": NotRequired["str"], "copy": NotRequired["SavedCopy"], "is_copy_current": "bool", "volumes": "list[str]"})
+DistanceSales = TypedDict("DistanceSales", {"year": "int", "country": "str", "currency": "str", "net": "Decimal"})
 Document = TypedDict("Document", {"number": "str", "title": "str", "month": "str", "issued": "str", "currency": "str", "tax": "Decimal", "total": "Decimal", "html": "str", "ubl": NotRequired["str"]})
 Downtime = TypedDict("Downtime", {"node": NotRequired["str"], "start_s": "int", "end_s": "int"})
 DrawnSlot = TypedDict("DrawnSlot", {"lease_id": "int", "workload_lease_id": "int", "node": "str", "units": "int", "from_s": "int", "to_s": "int"})

@@ -17,6 +17,7 @@ BillingDetails = TypedDict("BillingDetails", {"name": "str", "address": "str", "
 BookBalance = TypedDict("BookBalance", {"currency": "str", "account": "str", "opening": "Decimal", "closing": "Decimal"})
 BookLine = TypedDict("BookLine", {"date": "str", "currency": "str", "kind": "str", "account": "str", "amount": "Decimal"})
 ClientMoney = TypedDict("ClientMoney", {"date": "str", "currency": "str", "parts": "list[NamedAmount]", "owed": "Decimal", "bank": "Decimal", "statement_date": NotRequired["str"], "suspense": "Decimal", "excess": "Decimal", "sweepable": "Decimal"})
+DistanceSales = TypedDict("DistanceSales", {"year": "int", "country": "str", "currency": "str", "net": "Decimal"})
 Document = TypedDict("Document", {"number": "str", "title": "str", "month": "str", "issued": "str", "currency": "str", "tax": "Decimal", "total": "Decimal", "html": "str", "ubl": NotRequired["str"]})
 HistoryPage = TypedDict("HistoryPage", {"rows": "list[Any]", "continuation": NotRequired["str"], "total": NotRequired["int"], "complete_from": NotRequired["int"]})
 Invoice = TypedDict("Invoice", {"reference": "str", "month": "str", "complete": "bool", "seller": "Party", "buyer": "Party", "currency": "str", "rate": "Decimal", "lines": "list[Line]", "net": "Decimal", "tax": "Decimal", "gross": "Decimal"})

@@ -312,7 +312,7 @@ class TaxTest extends TaxTestBase {
                 .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
     }
 
-    /** Each buyer pays 38.08, which is 32.00 without German VAT. */
+    /** Each buyer pays 38.08, which is 31.213115 without Italy's VAT of 22 %. */
     @Test
     void onlyConsumersInOtherEuStatesCountAsDistanceSales() throws IOException {
         open("principal");
@@ -327,6 +327,6 @@ class TaxTest extends TaxTestBase {
 
         assertThat(market.as(OPERATOR).list("private/grid.get_distance_sales", Map.of(), DistanceSales.class))
                 .map(row -> row.country() + " " + row.net().doubleValue())
-                .containsExactly("IT 32.0");
+                .containsExactly("IT 31.213115");
     }
 }
