@@ -50,7 +50,7 @@ class GapListsTest {
 
     /** When the venue itself next tries something. */
     private static final String TIMERS = """
-            Book.due_s CardAllowance.dueS CardCredit.due_s CardPayment.dueS Credentials.dueNs Dispatcher.dueMs
+            Account.outageDueS Book.due_s CardAllowance.dueS CardCredit.due_s CardPayment.dueS Credentials.dueNs Dispatcher.dueMs
             HomeProvider.due_ms IdleSessions.dueMs MailQueue.dueMs MailQueue.due_ms Prover.deadlineNs SavedCard.dueS
             """;
 

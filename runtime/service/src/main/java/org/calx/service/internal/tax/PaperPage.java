@@ -72,7 +72,7 @@ record PaperPage(boolean isChinese) {
             Map.entry("cover", "差价"),
             Map.entry("certificates", "绿证"),
             Map.entry("carbon credits", "碳信用"),
-            Map.entry("Hours during an outage of the venue", "平台停机期间交付的卡时"),
+            Map.entry("Hours during an outage of the venue", "交易所停机期间交付的卡时"),
             Map.entry("VAT kept back", "扣留的增值税"),
             Map.entry("From", "开具方"),
             Map.entry("To", "抬头"),
