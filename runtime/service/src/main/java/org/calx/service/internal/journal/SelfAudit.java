@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -46,10 +47,11 @@ public final class SelfAudit implements Auditor {
     private final Deals deals;
     private final Map<DealId, Recount> recounts = new HashMap<>();
     private final Deque<DealId> dueDeals = new ArrayDeque<>();
-    private final Deque<Integer> dueAccounts = new ArrayDeque<>();
+    private final SequencedSet<Integer> dueAccounts = new LinkedHashSet<>();
 
-    /** When the next slice is due; null before the first. */
-    private Long dueNs;
+    private boolean hasBegun;
+    private long nextSliceNs;
+    private long nextRoundNs;
 
     private SelfAudit(ServiceRuntime runtime, Deals deals) {
         this.runtime = runtime;
@@ -73,15 +75,24 @@ public final class SelfAudit implements Auditor {
 
     @Override
     public void checkSlice(long nowNs) {
-        if (dueNs == null || nowNs - dueNs >= 0) {
-            boolean isRoundOver = recovery.transact(this::checkNext);
-            dueNs = nowNs + (isRoundOver ? ROUND_PAUSE_NS : SLICE_INTERVAL_NS);
+        // An account that always has a command in flight stays due, and does not hold up the next round.
+        boolean beginsRound = !hasBegun || dueDeals.isEmpty() && nowNs - nextRoundNs >= 0;
+        boolean hasDue = !dueDeals.isEmpty() || !dueAccounts.isEmpty();
+        if (beginsRound || hasDue && nowNs - nextSliceNs >= 0) {
+            hasBegun = true;
+            nextSliceNs = nowNs + SLICE_INTERVAL_NS;
+            if (beginsRound || !dueDeals.isEmpty()) {
+                nextRoundNs = nowNs + ROUND_PAUSE_NS;
+            }
+            recovery.transact(sql -> {
+                checkNext(sql, beginsRound);
+                return null;
+            });
         }
     }
 
-    /** Returns whether the round is over. */
-    private boolean checkNext(Transaction sql) {
-        if (dueDeals.isEmpty() && dueAccounts.isEmpty()) {
+    private void checkNext(Transaction sql, boolean beginsRound) {
+        if (beginsRound) {
             dueDeals.addAll(allDeals(sql));
             dueAccounts.addAll(allAccounts(sql));
         }
@@ -97,7 +108,6 @@ public final class SelfAudit implements Auditor {
                 dueAccounts.addLast(accountId);
             }
         }
-        return dueDeals.isEmpty() && dueAccounts.isEmpty();
     }
 
     @Override

@@ -49,7 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The journals and the audit of a small service on the real core. A map stands for its documents. */
-class JournalTest implements Deals, DealHooks {
+class SelfAuditTest implements Deals, DealHooks {
     private static final DealId LEASE = new DealId("lease", 5);
     private static final DealId CONTRACT = new DealId("contract", 5);
 
