@@ -226,6 +226,6 @@ public final class GridJournal {
     }
 
     Journal journal() {
-        return new Journal(payments, grid.sql());
+        return new Journal(payments, grid.sql(), grid::nowS);
     }
 }

@@ -3,6 +3,7 @@ package org.calx.service.internal.journal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.recovery.EntryNote;
 import org.calx.service.money.Payment.Step;
@@ -19,8 +20,14 @@ import org.calx.support.Money;
  *
  * @param payments sends the commands; its currency is that of requested holds
  * @param sql the open transaction
+ * @param clockS dates the entries, in seconds since 1970
  */
-public record Journal(Payments payments, Transaction sql) {
+public record Journal(Payments payments, Transaction sql, LongSupplier clockS) {
+    /** Dates the entries by the clock of the payments. */
+    public Journal(Payments payments, Transaction sql) {
+        this(payments, sql, payments.clockS());
+    }
+
     /**
      * How the list of payments and the customers' statements name a payment.
      *
@@ -54,7 +61,7 @@ public record Journal(Payments payments, Transaction sql) {
         if (entry.legs().isEmpty() && entry.period().quantity() == 0) {
             return;
         }
-        new JournalStore(sql).append(entry, payments.clockS().getAsLong());
+        new JournalStore(sql).append(entry, clockS.getAsLong());
         List<Order> orders = entry.legs().stream()
                 .filter(leg -> leg.kind() == Leg.Kind.PAYMENT)
                 .map(leg -> order(Step.PAY, leg, labels.apply(leg)))
@@ -75,7 +82,7 @@ public record Journal(Payments payments, Transaction sql) {
 
     /** Appends an entry that the store has lost, and sends nothing, because the exchange has moved its cash already. */
     public void restore(Entry entry) {
-        new JournalStore(sql).append(entry, payments.clockS().getAsLong());
+        new JournalStore(sql).append(entry, clockS.getAsLong());
     }
 
     private static Optional<EntryNote> note(DealId deal, String type, Period period) {
