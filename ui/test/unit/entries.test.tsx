@@ -1,4 +1,4 @@
-import { globSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, test } from 'vitest';
 import Entries from '../../src/screens/journal/Entries';
@@ -9,7 +9,11 @@ const RENT = { account_id: 7, name: 'rent', deal: 'lease 5' };
 const USAGE = { entry_id: 9, time_s: 0, type: 'usage', currency: 'USD', legs: [{ source: RENT, amount: 0.000125 }] };
 
 test('every type of entry has an English and a Chinese name', () => {
-  const enums = globSync(`${import.meta.dirname}/../../../{compute,services}/*/src/main/java/**/money/*EntryType.java`);
+  const enums = [
+    'compute/grid/src/main/java/org/calx/grid/internal/money/GridEntryType.java',
+    'services/finance/src/main/java/org/calx/finance/internal/money/FinanceEntryType.java',
+    'services/bridge/src/main/java/org/calx/bridge/internal/money/BridgeEntryType.java',
+  ].map((file) => `${import.meta.dirname}/../../../${file}`);
   const types = enums.flatMap((file) => readFileSync(file, 'utf8').match(/(?<=^ {4})[A-Z_]+(?=[,;(])/gm) ?? []);
 
   expect(types).toEqual(expect.arrayContaining(['USAGE', 'LOAN_DRAW', 'PAYMENT']));
