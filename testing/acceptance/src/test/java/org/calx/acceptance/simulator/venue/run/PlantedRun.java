@@ -1,0 +1,80 @@
+package org.calx.acceptance.simulator.venue.run;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.logging.LogManager;
+import java.util.stream.Collectors;
+import org.calx.acceptance.simulator.venue.story.Journal;
+import org.calx.acceptance.simulator.venue.story.Violation;
+
+/** Plays stories in a JVM that has the planted faults: each once without a fault, and then with each fault that it reaches. */
+final class PlantedRun {
+    private final Set<String> faults = new TreeSet<>();
+    private final Set<String> caught = new TreeSet<>();
+    private final Set<String> missed = new TreeSet<>();
+    private boolean hasFalseAlarm;
+
+    private PlantedRun() {}
+
+    /** Takes a pattern of the faults' names, and then each story's options as one argument. Exits with 1 unless all faults are caught. */
+    static void main(String[] arguments) throws IOException {
+        LogManager.getLogManager().reset();
+        PlantedRun run = new PlantedRun();
+        PlantedFault.all().stream()
+                .map(PlantedFault::name)
+                .filter(name -> name.matches(arguments[0]))
+                .forEach(run.faults::add);
+        List.of(arguments).subList(1, arguments.length).forEach(run::play);
+        System.exit(run.report() ? 0 : 1);
+    }
+
+    private void play(String options) {
+        Story story = SimulateVenue.storyOf(options.split(" "));
+        Journal clean = new Journal(_ -> {});
+        FaultSwitch.select("");
+        String digest = StoryRun.play(story, clean, _ -> false);
+        System.out.println(options + " reaches " + FaultSwitch.reached());
+        if (!clean.violations().isEmpty() || !clean.errors().isEmpty()) {
+            hasFalseAlarm = true;
+            System.out.println("  FAILS WITHOUT A FAULT: " + clean.violations() + clean.errors());
+        }
+        Set<String> failing = clean.violations().stream().map(Violation::check).collect(Collectors.toSet());
+        FaultSwitch.reached().stream()
+                .filter(faults::contains)
+                .forEach(fault -> System.out.println("  " + fault + ": " + playWith(fault, story, digest, failing)));
+    }
+
+    /** Returns the verdict. A check that also fails without the fault has caught nothing. */
+    private String playWith(String fault, Story story, String cleanDigest, Set<String> failing) {
+        Journal journal = new Journal(_ -> {});
+        Supplier<Optional<Violation>> found = () -> journal.violations().stream()
+                .filter(each -> !failing.contains(each.check()))
+                .findFirst();
+        FaultSwitch.select(fault);
+        String digest = StoryRun.play(story, journal, _ -> found.get().isPresent());
+        if (found.get().isPresent()) {
+            caught.add(fault);
+            return "caught by " + found.get().orElseThrow();
+        }
+        if (digest.equals(cleanDigest)) {
+            return "changes no event and no answer";
+        }
+        missed.add(fault);
+        return "MISSED " + journal.errors();
+    }
+
+    private boolean report() {
+        caught.removeAll(missed);
+        List<String> idle = faults.stream()
+                .filter(fault -> !caught.contains(fault) && !missed.contains(fault))
+                .toList();
+        System.out.printf(
+                "Always caught: %d of %d; missed: %s; without effect: %s%n",
+                caught.size(), faults.size(), missed, idle);
+        return !hasFalseAlarm && caught.equals(faults);
+    }
+}

@@ -1,0 +1,2 @@
+/** Tests what the venue simulator covers and catches. */
+package org.calx.acceptance.simulator.venue.run;
