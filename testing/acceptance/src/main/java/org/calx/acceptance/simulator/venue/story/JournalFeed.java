@@ -114,7 +114,7 @@ public final class JournalFeed {
     private void judge(Case next) {
         AmountCheck check = amountChecks.get(next.check());
         if (check == null) {
-            world.tally().skipped(next.check());
+            world.journal().onError(next.check() + " has no amount check");
             return;
         }
         try {

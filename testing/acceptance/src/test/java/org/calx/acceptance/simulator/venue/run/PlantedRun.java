@@ -38,6 +38,7 @@ final class PlantedRun {
         FaultSwitch.select("");
         String digest = StoryRun.play(story, clean, _ -> false);
         System.out.println(options + " reaches " + FaultSwitch.reached());
+        System.out.println("  cases: " + clean.tally().counts());
         if (!clean.violations().isEmpty() || !clean.errors().isEmpty()) {
             hasFalseAlarm = true;
             System.out.println("  FAILS WITHOUT A FAULT: " + clean.violations() + clean.errors());
