@@ -1,10 +1,8 @@
 package org.calx.acceptance.simulator.venue.faults;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
@@ -22,7 +20,6 @@ final class ItemOperator implements Check {
 
     private final World world;
     private final Map<String, Integer> openDays = new HashMap<>();
-    private final List<JsonNode> dismissed = new ArrayList<>();
 
     ItemOperator(World world) {
         this.world = world;
@@ -87,8 +84,6 @@ final class ItemOperator implements Check {
     }
 
     private void dismiss(JsonNode item) {
-        dismissed.add(item);
-        world.incidents().exceptions().onDismissed(item);
         recover("--dismiss", name(item), "--reason", "settled with the customer");
         if (item.get("deal").asString().startsWith("withdrawal ")) {
             world.bank().sendBack(Long.parseLong(item.get("deal").asString().split(" ")[1]));
@@ -102,7 +97,6 @@ final class ItemOperator implements Check {
                         .out())
                 .valueStream()
                 .toList();
-        world.incidents().exceptions().update(Stream.concat(items.stream(), dismissed.stream()));
         // Booking such an item would hide what the service's audit has found between two rounds.
         items.stream()
                 .filter(Rows.where("kind", "audit", "held_cash"))

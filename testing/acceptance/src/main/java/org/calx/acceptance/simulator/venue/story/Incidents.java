@@ -11,8 +11,6 @@ public final class Incidents {
     private final World world;
     private final Map<Incident, Instant> ends = new LinkedHashMap<>();
 
-    private final NamedExceptions exceptions = new NamedExceptions();
-
     Incidents(World world) {
         this.world = world;
     }
@@ -60,11 +58,6 @@ public final class Incidents {
                 .map(each -> each.kind() == Incident.Kind.RESTORE ? "restored" : each.target() + "-turned-back")
                 .distinct()
                 .toList();
-    }
-
-    /** What open items have said of the losses. */
-    public NamedExceptions exceptions() {
-        return exceptions;
     }
 
     /** Whether no fault of the venue is open. */

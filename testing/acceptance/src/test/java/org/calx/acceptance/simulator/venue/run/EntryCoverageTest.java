@@ -21,7 +21,7 @@ class EntryCoverageTest {
     static final List<String> STORIES = List.of(
             "--small --seed 21 --days 3 --pace 10 --start 2026-09-01 --china true --only machines.re,machines.extend,machines.bid,"
                     + "machines.offer,machines.contract,machines.dispute,machines.maintenance,machines.terms,machines.green,"
-                    + "machines.lower-usage,machines.node-failure,tax.details,fault.outage,fault.store",
+                    + "machines.lower-usage,machines.node-failure,machines.outage-at-release,tax.details,fault.outage,fault.store",
             "--small --seed 22 --days 4 --pace 8 --start 2026-09-01 --china false"
                     + " --only finance,market.trade,machines.reserve,fault.store,fault.restore");
 
