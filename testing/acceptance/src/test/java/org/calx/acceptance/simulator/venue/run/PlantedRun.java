@@ -13,6 +13,9 @@ import org.calx.acceptance.simulator.venue.story.Violation;
 
 /** Plays stories in a JVM that has the planted faults: each once without a fault, and then with each fault that it reaches. */
 final class PlantedRun {
+    /** A story's run without a fault: the checks that failed in it, and the faults whose code it reached. */
+    private record Baseline(Story story, String digest, Set<String> failing, Set<String> reached) {}
+
     private final Set<String> faults = new TreeSet<>();
     private final Set<String> caught = new TreeSet<>();
     private final Set<String> missed = new TreeSet<>();
@@ -28,11 +31,14 @@ final class PlantedRun {
                 .map(PlantedFault::name)
                 .filter(name -> name.matches(arguments[0]))
                 .forEach(run.faults::add);
-        List.of(arguments).subList(1, arguments.length).forEach(run::play);
+        List.of(arguments).subList(1, arguments.length).stream()
+                .map(run::playClean)
+                .toList()
+                .forEach(run::playFaults);
         System.exit(run.report() ? 0 : 1);
     }
 
-    private void play(String options) {
+    private Baseline playClean(String options) {
         Story story = SimulateVenue.storyOf(options.split(" "));
         Journal clean = new Journal(_ -> {});
         FaultSwitch.select("");
@@ -44,24 +50,30 @@ final class PlantedRun {
             System.out.println("  FAILS WITHOUT A FAULT: " + clean.violations() + clean.errors());
         }
         Set<String> failing = clean.violations().stream().map(Violation::check).collect(Collectors.toSet());
-        FaultSwitch.reached().stream()
-                .filter(faults::contains)
-                .forEach(fault -> System.out.println("  " + fault + ": " + playWith(fault, story, digest, failing)));
+        return new Baseline(story, digest, failing, FaultSwitch.reached());
+    }
+
+    private void playFaults(Baseline clean) {
+        for (String fault : clean.reached) {
+            if (faults.contains(fault)) {
+                System.out.println("seed " + clean.story.seed() + ", " + fault + ": " + playWith(fault, clean));
+            }
+        }
     }
 
     /** Returns the verdict. A check that also fails without the fault has caught nothing. */
-    private String playWith(String fault, Story story, String cleanDigest, Set<String> failing) {
+    private String playWith(String fault, Baseline clean) {
         Journal journal = new Journal(_ -> {});
         Supplier<Optional<Violation>> found = () -> journal.violations().stream()
-                .filter(each -> !failing.contains(each.check()))
+                .filter(each -> !clean.failing.contains(each.check()))
                 .findFirst();
         FaultSwitch.select(fault);
-        String digest = StoryRun.play(story, journal, _ -> found.get().isPresent());
+        String digest = StoryRun.play(clean.story, journal, _ -> found.get().isPresent());
         if (found.get().isPresent()) {
             caught.add(fault);
             return "caught by " + found.get().orElseThrow();
         }
-        if (digest.equals(cleanDigest)) {
+        if (digest.equals(clean.digest)) {
             return "changes no event and no answer";
         }
         missed.add(fault);
