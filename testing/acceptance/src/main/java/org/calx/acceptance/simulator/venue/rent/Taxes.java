@@ -31,9 +31,11 @@ final class Taxes {
     void sell(Sales.Sale sale, long commissionMicros) {
         Status venue = new Status(TaxArea.country(setup), true);
         Status seller = status(sale.payeeId());
+        // The preset for China states no tax number, so sellers abroad charge that venue as they do a consumer.
+        Status buyingVenue = new Status(venue.country, !setup.isChina());
         Rates rates = new Rates(
                 rateBps(isPrincipal() ? venue : seller, status(sale.payerId()), sale.suppliedS()),
-                rateBps(seller, venue, sale.suppliedS()));
+                rateBps(seller, buyingVenue, sale.suppliedS()));
         book(sale, rates, sale.micros(), commissionMicros);
     }
 

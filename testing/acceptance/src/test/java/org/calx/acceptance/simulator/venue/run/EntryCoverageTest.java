@@ -19,11 +19,12 @@ import org.junit.jupiter.api.Test;
 class EntryCoverageTest {
     /** Options of {@code calx simulate venue}. The seeds are constant, so that CI finds nothing new by chance. */
     static final List<String> STORIES = List.of(
-            "--small --seed 21 --days 3 --pace 10 --start 2026-09-01 --china true --only machines.re,machines.extend,machines.bid,"
+            "--small --seed 21 --days 2 --pace 14 --start 2026-09-01 --china true --only machines.re,machines.extend,machines.bid,"
                     + "machines.offer,machines.contract,machines.dispute,machines.maintenance,machines.terms,machines.green,"
-                    + "machines.lower-usage,machines.node-failure,machines.outage-at-release,tax.details,fault.outage,fault.store",
+                    + "machines.lower-usage,machines.node-failure,tax.details,fault.store",
             "--small --seed 22 --days 4 --pace 8 --start 2026-09-01 --china false"
-                    + " --only finance,market.trade,machines.reserve,fault.store,fault.restore");
+                    + " --only finance,market.trade,machines.reserve,fault.store,fault.restore",
+            "--small --seed 23 --days 2 --start 2026-09-01 --china false --only machines.outage-at-release,fault.outage");
 
     /** The types that need a month, or a rare chain of events. They must still have a check. This list may only shrink. */
     private static final Set<Enum<?>> BEYOND_SHORT_STORIES = Set.of();
