@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
+import org.calx.acceptance.simulator.venue.LoggedEvent;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Area;
@@ -26,6 +27,7 @@ import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.api.event.ExchangeEvent;
 
 /** Plays one story on a new venue. */
 final class StoryRun {
@@ -75,6 +77,11 @@ final class StoryRun {
                 venue.setStride(SMALL_STRIDE);
             }
             new StoryRun(story, new World(setup, venue, journal, areas)).play(stops);
+            for (LoggedEvent logged : venue.events()) {
+                if (logged.event() instanceof ExchangeEvent.Posted posted) {
+                    journal.onPosted(posted.amountMicros());
+                }
+            }
             venue.escapes().forEach(journal::onError);
             return venue.digest();
         } catch (RuntimeException | AssertionError | StackOverflowError e) {

@@ -24,6 +24,7 @@ public final class Journal {
     private static final int SHOWN_FRAMES = 4;
 
     private final Consumer<String> trace;
+    private final List<Long> amountsMicros = new ArrayList<>();
     private final Tally tally = new Tally();
     private final List<String> lines = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
@@ -55,6 +56,16 @@ public final class Journal {
     /** How often each check has judged and skipped. */
     public Tally tally() {
         return tally;
+    }
+
+    /** Returns the amounts of all legs, and then those of the ledger. */
+    public List<Long> amountsMicros() {
+        return Collections.unmodifiableList(amountsMicros);
+    }
+
+    /** Records an amount that the core has posted. */
+    public void onPosted(long micros) {
+        amountsMicros.add(micros);
     }
 
     /** The methods that have succeeded. */
@@ -91,6 +102,7 @@ public final class Journal {
 
     void onEntry(Instant time, String service, PostedEntry posted) {
         Entry entry = posted.entry();
+        entry.legs().forEach(leg -> amountsMicros.add(leg.micros()));
         String legs = entry.legs().stream()
                 .map(leg -> leg.purpose() + " " + leg.micros() + " " + name(leg.from()) + " > " + name(leg.to()))
                 .collect(Collectors.joining(", "));

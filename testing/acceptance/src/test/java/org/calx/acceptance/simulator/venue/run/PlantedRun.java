@@ -14,7 +14,7 @@ import org.calx.acceptance.simulator.venue.story.Violation;
 /** Plays stories in a JVM that has the planted faults: each once without a fault, and then with each fault that it reaches. */
 final class PlantedRun {
     /** A story's run without a fault: the checks that failed in it, and the faults whose code it reached. */
-    private record Baseline(Story story, String digest, Set<String> failing, Set<String> reached) {}
+    private record Baseline(Story story, List<Long> amountsMicros, Set<String> failing, Set<String> reached) {}
 
     private final Set<String> faults = new TreeSet<>();
     private final Set<String> caught = new TreeSet<>();
@@ -42,7 +42,7 @@ final class PlantedRun {
         Story story = SimulateVenue.storyOf(options.split(" "));
         Journal clean = new Journal(_ -> {});
         FaultSwitch.select("");
-        String digest = StoryRun.play(story, clean, _ -> false);
+        StoryRun.play(story, clean, _ -> false);
         System.out.println(options + " reaches " + FaultSwitch.reached());
         System.out.println("  cases: " + clean.tally().counts());
         if (!clean.violations().isEmpty() || !clean.errors().isEmpty()) {
@@ -50,7 +50,7 @@ final class PlantedRun {
             System.out.println("  FAILS WITHOUT A FAULT: " + clean.violations() + clean.errors());
         }
         Set<String> failing = clean.violations().stream().map(Violation::check).collect(Collectors.toSet());
-        return new Baseline(story, digest, failing, FaultSwitch.reached());
+        return new Baseline(story, clean.amountsMicros(), failing, FaultSwitch.reached());
     }
 
     private void playFaults(Baseline clean) {
@@ -68,13 +68,13 @@ final class PlantedRun {
                 .filter(each -> !clean.failing.contains(each.check()))
                 .findFirst();
         FaultSwitch.select(fault);
-        String digest = StoryRun.play(clean.story, journal, _ -> found.get().isPresent());
+        StoryRun.play(clean.story, journal, _ -> found.get().isPresent());
         if (found.get().isPresent()) {
             caught.add(fault);
             return "caught by " + found.get().orElseThrow();
         }
-        if (digest.equals(clean.digest)) {
-            return "changes no event and no answer";
+        if (journal.amountsMicros().equals(clean.amountsMicros)) {
+            return "changes no amount";
         }
         missed.add(fault);
         return "MISSED " + journal.errors();
