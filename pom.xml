@@ -37,6 +37,7 @@
     <module>analytics/federation</module>
     <module>compute/fleet</module>
     <module>compute/compute-api</module>
+    <module>compute/invoicing</module>
     <module>compute/grid</module>
     <module>compute/provider</module>
     <module>services/operations</module>
@@ -149,6 +150,7 @@
       <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>prices</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>compute-api</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.calx</groupId><artifactId>invoicing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>files</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>contracts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.calx</groupId><artifactId>finance</artifactId><version>${project.version}</version></dependency>

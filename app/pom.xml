@@ -15,6 +15,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>sdk</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>invoicing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>records</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>venue</artifactId></dependency>

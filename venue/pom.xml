@@ -15,6 +15,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>cluster</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>invoicing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>risk</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>files</artifactId></dependency>

@@ -12,6 +12,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>invoicing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>fleet</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>compute-api</artifactId></dependency>
     <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>

@@ -11,6 +11,7 @@
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>invoicing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>gateway</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>index</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>operations</artifactId></dependency>

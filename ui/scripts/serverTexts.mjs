@@ -8,11 +8,12 @@ const CATALOGUE = join(ROOT, 'ui/src/i18n/server');
 
 /** Each module's errors count. In the files that match, every sentence does: they write notes, states and obstacles. */
 const MODULES = {
-  'runtime/service': /\/(BillingDetails|Obligations|DealCheck|HoldCheck)\./,
+  'runtime/service': /\/(Obligations|DealCheck|HoldCheck)\./,
   'runtime/support/src/main/java/org/calx/service/method': null,
   'common/model': /\/RejectReason\./,
   'exchange/gateway': /\/(Params|Terminal)\./,
   'analytics/risk-models/src/main/java/org/calx/risk/internal/house': /CappedQuotes\./,
+  'compute/invoicing': /\/BillingDetails\./,
   'compute/compute-api': null,
   'compute/grid':
     /\/(instance|market|matching|money)\/|\/(Departure|Downtimes|Listings|Needs|CardCredit|Cards|DiskCopies|Jobs|JobLogs|Draw|ContractRules|JobDeadline|Restarts|Ownership|FileShares|GradeChecks|LostLeases|Orphans|GpuVerifier)\./,

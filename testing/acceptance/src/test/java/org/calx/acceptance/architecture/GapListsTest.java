@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** Every counter and every stored deadline has a stated fate in a gap. {@code docs/operating/gaps.md} lists them for operators. */
 class GapListsTest {
     private static final Path ROOT = Path.of("../..");
-    private static final List<String> FOLDERS = List.of("exchange/core", "runtime/service", "compute/grid");
+    private static final List<String> FOLDERS =
+            List.of("exchange/core", "runtime/service", "compute/grid", "compute/invoicing");
     private static final Pattern COUNTER =
             Pattern.compile("(?:MAX\\(|\\+\\+(?=last))(\\w+)(?:(?<=Id|Sequence|last)\\b|\\).*\\+ 1\\b)");
     private static final Pattern DEADLINE = Pattern.compile(

@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import org.calx.acceptance.architecture.fixture.finance.Purse;
 import org.calx.acceptance.architecture.fixture.finance.Spender;
 import org.calx.service.ServiceProvider;
+import org.calx.service.internal.tax.TaxLedger;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -82,7 +83,7 @@ class OneWriterRuleTest {
 
     private static List<URL> modules() {
         return Stream.concat(
-                        Stream.of(ServiceProvider.class),
+                        Stream.of(ServiceProvider.class, TaxLedger.class),
                         ServiceProvider.all().stream().map(Object::getClass))
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .distinct()

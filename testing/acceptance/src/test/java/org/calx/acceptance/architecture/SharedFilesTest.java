@@ -29,7 +29,7 @@ class SharedFilesTest {
     @Test
     void servicesNameOnlyListedTextFiles() throws IOException {
         Set<String> named = new TreeSet<>();
-        for (String folder : List.of("runtime", "services", "compute/grid", "exchange/gateway")) {
+        for (String folder : List.of("runtime", "services", "compute/grid", "compute/invoicing", "exchange/gateway")) {
             try (Stream<Path> files = Files.walk(ROOT.resolve(folder))) {
                 for (Path file : files.filter(each -> each.toString().matches(".*/src/main/.*\\.java"))
                         .toList()) {

@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent><groupId>org.calx</groupId><artifactId>calx</artifactId><version>0.6.0</version><relativePath>../../pom.xml</relativePath></parent>
+  <artifactId>invoicing</artifactId>
+  <name>Calx invoicing</name>
+  <description>Value-added tax: its rules, its ledger and the numbered invoices.</description>
+  <dependencies>
+    <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>support</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+  </dependencies>
+</project>
