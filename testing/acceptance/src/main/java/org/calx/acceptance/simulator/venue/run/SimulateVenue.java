@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
         usageHelpAutoWidth = true,
         description = "Run the whole venue from a seed, with simulated customers and faults, and check its promises.")
 public final class SimulateVenue implements Callable<Integer> {
-    private static final int WHOLE_DAYS = 10;
+    private static final int WHOLE_DAYS = 30;
     private static final int SMALL_DAYS = 4;
     private static final double DENSE_PACE = 3;
     private static final int MAX_DAYS = 300;
@@ -75,7 +75,7 @@ public final class SimulateVenue implements Callable<Integer> {
     @Option(
             names = "--days",
             paramLabel = "N",
-            description = "Days with steps in each story (default: 10; 4 with --small).")
+            description = "Days with steps in each story (default: 30; 4 with --small).")
     private Integer days;
 
     @Option(
@@ -99,7 +99,7 @@ public final class SimulateVenue implements Callable<Integer> {
     @Option(
             names = "--pace",
             paramLabel = "FACTOR",
-            description = "Multiply the steps of a day (default: 3; 1 with --days).")
+            description = "Multiply the steps of a day (default: 1; 3 with --small alone).")
     private Double pace;
 
     @Option(
@@ -220,7 +220,11 @@ public final class SimulateVenue implements Callable<Integer> {
                 seed,
                 Objects.requireNonNullElse(days, isSmall ? SMALL_DAYS : WHOLE_DAYS),
                 new Setup.Choices(isChina, hasMaker, firstDate, contracts, isSmall),
-                new Mix(only, without, !omitsFaults, Objects.requireNonNullElse(pace, days == null ? DENSE_PACE : 1)));
+                new Mix(
+                        only,
+                        without,
+                        !omitsFaults,
+                        Objects.requireNonNullElse(pace, isSmall && days == null ? DENSE_PACE : 1)));
     }
 
     private Story select(Story whole) {
