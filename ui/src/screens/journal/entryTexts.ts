@@ -9,7 +9,7 @@ export const NAMES: typeof PURPOSES = {
   opening: { en: 'Opening balance', zh: '期初余额' },
   adjustment: { en: 'Adjustment by the operator', zh: '运营方调整' },
   rent_hold: { en: 'Rent held', zh: '冻结租金' },
-  order_hold: { en: 'Order value held', zh: '冻结订单金额' },
+  order_hold: { en: 'Order value held', zh: '冻结委托金额' },
   bond_hold: { en: 'Bond held', zh: '冻结履约保证金' },
   contract_hold: { en: 'Held for the contract', zh: '冻结合同款项' },
   funding: { en: 'Funding', zh: '资金划入' },

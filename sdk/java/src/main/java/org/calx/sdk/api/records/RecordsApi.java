@@ -30,8 +30,14 @@ public final class RecordsApi {
     }
 
     /** Moves a bank charge, interest, a payment of tax or a sweep's transfer out of suspense. */
-    public static Request<BankItem> explainBankItem(String reference, String kind, String date, String currency, BigDecimal amount) {
-        return Request.of("private/records.explain_bank_item", BankItem.class).with("reference", reference).with("kind", kind).with("date", date).with("currency", currency).with("amount", amount);
+    public static Request<BankItem> explainBankItem(
+            String reference, String kind, String date, String currency, BigDecimal amount) {
+        return Request.of("private/records.explain_bank_item", BankItem.class)
+                .with("reference", reference)
+                .with("kind", kind)
+                .with("date", date)
+                .with("currency", currency)
+                .with("amount", amount);
     }
 
     /** Lists the last 100 sweeps, newest first. */
@@ -41,12 +47,17 @@ public final class RecordsApi {
 
     /** Proposes to move earnings to the house's own bank account. */
     public static Request<Sweep> proposeSweep(String currency, BigDecimal amount, String signature) {
-        return Request.of("private/records.propose_sweep", Sweep.class).with("currency", currency).with("amount", amount).with("signature", signature);
+        return Request.of("private/records.propose_sweep", Sweep.class)
+                .with("currency", currency)
+                .with("amount", amount)
+                .with("signature", signature);
     }
 
     /** Approves another operator's sweep. */
     public static Request<Sweep> approveSweep(long sweepId, String signature) {
-        return Request.of("private/records.approve_sweep", Sweep.class).with("sweep_id", sweepId).with("signature", signature);
+        return Request.of("private/records.approve_sweep", Sweep.class)
+                .with("sweep_id", sweepId)
+                .with("signature", signature);
     }
 
     /** Cancels a sweep that is not paid. */
@@ -76,37 +87,48 @@ public final class RecordsApi {
 
     /** Downloads a daily statement of any length in parts. Optional: format, continuation. */
     public static Request<StatementPart> getStatementPart(String date) {
-        return Request.of("private/records.get_statement_part", StatementPart.class).with("date", date);
+        return Request.of("private/records.get_statement_part", StatementPart.class)
+                .with("date", date);
     }
 
     /** Confirms a daily statement. */
     public static Request<StatementConfirmation> confirmStatement(String date) {
-        return Request.of("private/records.confirm_statement", StatementConfirmation.class).with("date", date);
+        return Request.of("private/records.confirm_statement", StatementConfirmation.class)
+                .with("date", date);
     }
 
     /** Returns whether a daily statement is confirmed. */
     public static Request<StatementConfirmation> getStatementConfirmation(String date) {
-        return Request.of("private/records.get_statement_confirmation", StatementConfirmation.class).with("date", date);
+        return Request.of("private/records.get_statement_confirmation", StatementConfirmation.class)
+                .with("date", date);
     }
 
     /** Returns the data of a month's invoice for exchange fees. */
     public static Request<Invoice> getInvoice(String month, String currency, Party buyer) {
-        return Request.of("private/records.get_invoice", Invoice.class).with("month", month).with("currency", currency).with("buyer", buyer);
+        return Request.of("private/records.get_invoice", Invoice.class)
+                .with("month", month)
+                .with("currency", currency)
+                .with("buyer", buyer);
     }
 
     /** Numbers a finished month's invoice and credit note for exchange fees. Optional: correct, language. */
     public static Request<List<Paper>> issuePapers(String month, String currency, Party buyer) {
-        return Request.of("private/records.issue_papers", new TypeReference<List<Paper>>() {}).with("month", month).with("currency", currency).with("buyer", buyer);
+        return Request.of("private/records.issue_papers", new TypeReference<List<Paper>>() {})
+                .with("month", month)
+                .with("currency", currency)
+                .with("buyer", buyer);
     }
 
     /** Lists up to 1000 of the papers that were issued for a month, by number. Optional: offset. */
     public static Request<List<IssuedPaper>> getPapers(String month) {
-        return Request.of("private/records.get_papers", new TypeReference<List<IssuedPaper>>() {}).with("month", month);
+        return Request.of("private/records.get_papers", new TypeReference<List<IssuedPaper>>() {})
+                .with("month", month);
     }
 
     /** Lists the same papers as {@code get_papers}, with what a VAT return needs. Optional: offset. */
     public static Request<List<PaperTax>> getPaperTaxes(String month) {
-        return Request.of("private/records.get_paper_taxes", new TypeReference<List<PaperTax>>() {}).with("month", month);
+        return Request.of("private/records.get_paper_taxes", new TypeReference<List<PaperTax>>() {})
+                .with("month", month);
     }
 
     /** Sums the sales to consumers in other EU states, by year, state and currency. Optional: years. */
@@ -141,7 +163,10 @@ public final class RecordsApi {
 
     /** Sets the addressee of later papers, and the tax status of later charges. Optional: tax_id. */
     public static Request<BillingDetails> setBillingDetails(String name, String address, String country) {
-        return Request.of("private/records.set_billing_details", BillingDetails.class).with("name", name).with("address", address).with("country", country);
+        return Request.of("private/records.set_billing_details", BillingDetails.class)
+                .with("name", name)
+                .with("address", address)
+                .with("country", country);
     }
 
     /** Issues papers for all charges that are on none yet, and returns those issued in this month and the last. Optional: language. */
