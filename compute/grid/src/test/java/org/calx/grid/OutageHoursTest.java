@@ -10,9 +10,12 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Usage;
+import org.calx.grid.state.Amounts;
 import org.calx.service.Problem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.Test;
 /** A spot lease is preempted, and its machine runs on because the agent does not hear of that. The commission is a tenth. */
 class OutageHoursTest extends ContractTestBase {
     private long spotId;
+    private long standardId;
     private long preemptedS;
     private BigDecimal spotPrice;
 
@@ -36,7 +40,7 @@ class OutageHoursTest extends ContractTestBase {
         spotId = market.rent(ALICE, Market.h100(8, 2, Tier.SPOT)).leaseId();
         spotPrice = market.lease(ALICE, spotId).price();
         preemptedS = market.nowS;
-        market.rent(BOB, Market.h100(8, 1, Tier.STANDARD));
+        standardId = market.rent(BOB, Market.h100(8, 1, Tier.STANDARD)).leaseId();
         market.work();
     }
 
@@ -73,14 +77,36 @@ class OutageHoursTest extends ContractTestBase {
     }
 
     @Test
+    void leasesThatHaveLeftTheSameGpusArePaidOnlyOnce() {
+        market.act(ALICE, "release", new LeaseId(spotId));
+        market.act(BOB, "release", new LeaseId(standardId));
+        long nextId = market.rent(ALICE, Market.h100(8, 2, Tier.SPOT)).leaseId();
+        market.act(ALICE, "release", new LeaseId(nextId));
+        stopFor(3 * HOUR);
+
+        reportSpot();
+        report(nextId);
+
+        assertThat(venuesDebt()).isEqualByComparingTo(spotPrice.multiply(BigDecimal.valueOf(16)));
+    }
+
+    @Test
     void withoutAnOutageNobodyPays() {
         market.pass(60);
 
         assertThat(reportSpot().accepted()).isZero();
     }
 
+    private BigDecimal venuesDebt() {
+        return Amounts.decimal(((GridService) market.grid.service).grid.accounts.get(SELLER).outageDueMicros);
+    }
+
     private Outcome reportSpot() {
+        return report(spotId);
+    }
+
+    private Outcome report(long leaseId) {
         return cluster.report(
-                List.of(new Usage.Interval(spotId, "n1", preemptedS, market.nowS, 8, Optional.empty())), List.of());
+                List.of(new Usage.Interval(leaseId, "n1", preemptedS, market.nowS, 8, Optional.empty())), List.of());
     }
 }

@@ -61,6 +61,9 @@ public final class Node extends Document {
     /** How long each account has run instances without machines. */
     public Map<Integer, Long> visitsS = new TreeMap<>();
 
+    /** The units for which the venue pays, because they ran on during its outages. */
+    public Timeline compensatedUnits = new Timeline();
+
     public transient Cluster cluster;
     public transient long seenS;
 

@@ -32,6 +32,15 @@ public final class Timeline {
         }
     }
 
+    /** Adds to the value in an interval. */
+    public void add(long fromS, long toS, int units) {
+        for (long startS = fromS; startS < toS; ) {
+            long endS = nextStep(startS, toS);
+            set(startS, endS, at(startS) + units);
+            startS = endS;
+        }
+    }
+
     /** Unit-seconds in an interval. */
     public long sum(long fromS, long toS) {
         long sum = 0;

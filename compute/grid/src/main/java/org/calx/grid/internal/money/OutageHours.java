@@ -14,6 +14,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
 import org.calx.service.Outage;
 import org.calx.service.internal.journal.DealId;
@@ -110,12 +111,17 @@ public record OutageHours(Grid grid, GridJournal journal) {
                 .filter(other -> other.nodeId == cut.nodeId)
                 .mapToLong(other -> other.usage.sum(fromS, toS))
                 .sum();
-        long unitS = Math.min(interval.units(), cut.units) * (toS - fromS) - cut.drawnUnitS(fromS, toS) - billedUnitS;
+        long unbilledUnitS =
+                Math.min(interval.units(), cut.units) * (toS - fromS) - cut.drawnUnitS(fromS, toS) - billedUnitS;
+        // Many leases can have left the same GPUs before an outage, and only one of them ran on.
+        Node node = grid.nodes.require(cut.nodeId);
+        long unitS = Math.min(unbilledUnitS, node.spec.units() * (toS - fromS) - node.compensatedUnits.sum(fromS, toS));
         if (unitS <= 0) {
             return false;
         }
         grid.changed(lease);
         cut.compensatedS = toS;
+        grid.changed(node).compensatedUnits.add(fromS, toS, (int) Math.ceilDiv(unitS, toS - fromS));
         long micros = ContractValue.valueMicros(priceMicros(lease, cut, fromS, toS), unitS);
         Account provider = grid.changed(grid.account(cut.payee));
         if (provider.outageDueMicros == 0) {
