@@ -91,6 +91,19 @@ class OutageHoursTest extends ContractTestBase {
     }
 
     @Test
+    void commissionsDoNotPayWhatTheOperatorIsAskedToTransfer() {
+        stopFor(3 * HOUR);
+        reportSpot();
+        market.pass(7 * DAY);
+        BigDecimal overdue = venuesDebt();
+
+        market.rent(BOB, Market.h100(8, 1, Tier.STANDARD));
+        market.settle();
+
+        assertThat(venuesDebt()).isPositive().isEqualTo(overdue);
+    }
+
+    @Test
     void withoutAnOutageNobodyPays() {
         market.pass(60);
 

@@ -52,7 +52,7 @@ public record OutageHours(Grid grid, GridJournal journal) {
                             venuesDebt(providerId).reversed(),
                             Posting.Part.SET_OFF,
                             Commission.PAYEE_ID,
-                            take(providerId, Long.MAX_VALUE))
+                            reduce(grid.account(providerId), Long.MAX_VALUE))
                     .post();
             return Optional.of(Recovery.outcomeOf(decision));
         });
@@ -146,10 +146,17 @@ public record OutageHours(Grid grid, GridJournal journal) {
         return new Flow(Purpose.CREDIT, Commission.PAYEE_ID, providerId, Flow.Booking.NONE);
     }
 
-    /** Takes up to this much off the venue's debt to a provider, and returns the micros taken. The caller's entry pays them. */
+    /**
+     * Takes up to this much off the venue's debt to a provider, and returns the micros taken. The caller's entry pays them. An overdue debt
+     * stays, since the operator's bank transfer may be on its way.
+     */
     public long take(int providerId, long maxMicros) {
         Account provider = grid.accounts.get(providerId);
-        long micros = provider == null ? 0 : Math.min(maxMicros, provider.outageDueMicros);
+        return provider == null || grid.nowS() >= provider.outageDueS ? 0 : reduce(provider, maxMicros);
+    }
+
+    private long reduce(Account provider, long maxMicros) {
+        long micros = Math.min(maxMicros, provider.outageDueMicros);
         if (micros > 0) {
             grid.changed(provider).outageDueMicros -= micros;
         }

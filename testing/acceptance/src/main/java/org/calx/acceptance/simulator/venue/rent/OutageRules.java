@@ -48,8 +48,12 @@ final class OutageRules {
         });
     }
 
-    /** Takes up to this much off the debt to a provider. */
+    /** Takes up to this much off the debt to a provider, unless it is overdue and so the operator's to pay. */
     long take(int providerId, long maxMicros) {
+        Account before = commit.store.accounts.before(providerId);
+        if (before != null && before.outageDueMicros > 0 && commit.nowS >= before.outageDueS) {
+            return 0;
+        }
         long micros = Math.min(maxMicros, dueMicros(providerId));
         addedMicros.merge(providerId, -micros, Long::sum);
         return micros;
