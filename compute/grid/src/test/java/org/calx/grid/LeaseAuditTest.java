@@ -115,6 +115,20 @@ class LeaseAuditTest {
     }
 
     @Test
+    void aNegativeBalanceStopsOnlyItsOwnLease() {
+        grid().transact(() -> grid().changed(lease()).coverMicros = -1);
+        assertThat(market.grid.audit()).hasSize(1);
+        market.rent(BOB, Market.h100(8, 1, Tier.STANDARD));
+
+        market.settle();
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("14.40");
+
+        operate("decide_open_item", Map.of("item_id", 1, "decision", "dismiss", "reason", "rounding"));
+        market.work();
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("28.80");
+    }
+
+    @Test
     void lostPaymentsOfALeaseLeaveTheContractWithItsNumberAlone() throws IOException {
         market.loseCommitsOf(market::settle);
 

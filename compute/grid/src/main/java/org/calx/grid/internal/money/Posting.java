@@ -82,9 +82,10 @@ public final class Posting {
         return add(new Move(purpose, from, to, micros), from, to);
     }
 
-    /** Returns held cash to its owner. */
+    /** Returns held cash to its owner. An overdrawn pocket returns nothing, and is left to the audit. */
     public Posting release(Purpose purpose, Held from, long micros) {
-        return pay(new Flow(purpose, from.accountId(), from.accountId(), Flow.Booking.NONE), from, micros);
+        Flow flow = new Flow(purpose, from.accountId(), from.accountId(), Flow.Booking.NONE);
+        return from.micros() < 0 ? this : pay(flow, from, micros);
     }
 
     /** Pays held cash to a flow's payee. */
