@@ -223,6 +223,25 @@ class SelfAuditTest implements Deals, DealHooks {
         assertThat(service.items()).extracting(OpenItemView::deal).containsExactly("lease 5");
     }
 
+    @Test
+    void oneSliceDoesNotReadManyLongJournals() {
+        begin(Engine.SQLITE);
+        for (int number = 1; number <= 10; number++) {
+            DealId bid = new DealId("bid", number);
+            Leg leg = new Leg("rent", Pocket.cash(BUYER), rent(bid), 1);
+            Entry hold = new Entry(bid, "hold", Period.NONE, Currency.USD, List.of(leg));
+            service.enqueue(
+                    (sql, payments) -> Collections.nCopies(150, hold).forEach(new Journal(payments, sql)::post));
+        }
+
+        // No document explains these holds, so each checked bid gets an item.
+        recovery.doWork(Long.MAX_VALUE / 2);
+
+        assertThat(service.items())
+                .filteredOn(item -> item.deal().startsWith("bid"))
+                .hasSizeBetween(1, 3);
+    }
+
     @ParameterizedTest
     @EnumSource
     void aLostPaymentOfLease5LeavesContract5AloneAndIsNoDifference(Engine engine) throws IOException {

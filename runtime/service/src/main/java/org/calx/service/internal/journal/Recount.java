@@ -7,11 +7,12 @@ import org.calx.model.Currency;
 
 /** Adds up a deal's entries, apart from the stored balances. Each entry is read once, so an old deal costs no more than a new one. */
 final class Recount {
-    private static final int MAX_ENTRIES_PER_STEP = 200;
+    static final int MAX_ENTRIES_PER_STEP = 200;
 
     private final DealId deal;
     private final Map<Key, Long> sumsMicros = new LinkedHashMap<>();
     private long lastEntryId;
+    private int lastStepEntries;
 
     private record Key(Pocket pocket, Currency currency) {}
 
@@ -29,7 +30,13 @@ final class Recount {
             }
             lastEntryId = posted.id();
         }
-        return entries.size() < MAX_ENTRIES_PER_STEP;
+        lastStepEntries = entries.size();
+        return lastStepEntries < MAX_ENTRIES_PER_STEP;
+    }
+
+    /** Returns how many entries the last call of {@link #advance} has read. */
+    int lastStepEntries() {
+        return lastStepEntries;
     }
 
     /** Reads all further entries, and returns this recount. */

@@ -96,11 +96,13 @@ public final class SelfAudit implements Auditor {
             dueDeals.addAll(allDeals(sql));
             dueAccounts.addAll(allAccounts(sql));
         }
+        // After a start, all entries are unread, and each one takes a query.
+        int readEntries = 0;
         for (int left = CHECKS_PER_SLICE; left > 0 && !dueDeals.isEmpty(); left--) {
-            if (!checkDeal(sql, dueDeals.getFirst())) {
+            if (readEntries >= Recount.MAX_ENTRIES_PER_STEP || !checkDeal(sql, dueDeals.getFirst())) {
                 break;
             }
-            dueDeals.removeFirst();
+            readEntries += recounts.get(dueDeals.removeFirst()).lastStepEntries();
         }
         for (int left = Math.min(CHECKS_PER_SLICE, dueAccounts.size()); left > 0; left--) {
             int accountId = dueAccounts.removeFirst();
