@@ -104,6 +104,26 @@ class OutageHoursTest extends ContractTestBase {
     }
 
     @Test
+    void noBuyerPaysForTheSameGpusAfterTheVenue() {
+        stopFor(3 * HOUR);
+
+        reportSpot();
+        report(standardId);
+
+        assertThat(market.lease(BOB, standardId).usedS()).isZero();
+    }
+
+    @Test
+    void theVenuePaysNoGpusThatABuyerIsBilledFor() {
+        stopFor(3 * HOUR);
+
+        report(standardId);
+        reportSpot();
+
+        assertThat(venuesDebt()).isEqualByComparingTo(spotPrice.multiply(BigDecimal.valueOf(8)));
+    }
+
+    @Test
     void withoutAnOutageNobodyPays() {
         market.pass(60);
 

@@ -4,6 +4,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import org.calx.grid.internal.money.DealHolds;
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.GridDeals;
 import org.calx.grid.internal.money.GridEntryType;
@@ -87,19 +88,17 @@ public final class Escrow {
         journal.requestHold(kind, purpose, Held.transit(deal, accountId), micros);
     }
 
-    /** Returns cash that is held for the lease with this number. */
+    /** Returns cash that is held for the deal with this number. */
     public void release(int accountId, long micros, long reference) {
         pay(accountId, accountId, micros, reference);
     }
 
-    /** Pays cash that is held for the lease with this number, by an entry that is on no bill. To its own account, that is a release. */
+    /** Pays cash that is held for the deal with this number, by an entry that is on no bill. To its own account, that is a release. */
     public void pay(int accountId, int toAccountId, long micros, long reference) {
-        DealId deal = new DealId(GridDeals.LEASE, reference);
-        Held from = grid.leases.find(reference).stream()
-                .flatMap(lease -> Held.allOf(lease).stream())
-                .filter(held -> held.accountId() == accountId)
-                .findFirst()
-                .orElse(Held.transit(deal, accountId));
+        Held from = new DealHolds(grid)
+                .find(accountId, reference, micros)
+                .orElse(Held.transit(new DealId(GridDeals.LEASE, reference), accountId));
+        DealId deal = from.pocket().deal();
         journal.begin(accountId == toAccountId ? GridEntryType.RELEASE : GridEntryType.DEBT_PAYMENT, deal)
                 .pay(new Flow(Purpose.RENT, accountId, toAccountId, Flow.Booking.NONE), from, Math.max(0, micros))
                 .post();

@@ -16,6 +16,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.LostUsage;
+import org.calx.grid.internal.money.OutageHours;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Rejection;
@@ -147,6 +148,9 @@ public final class Metering {
         if (lease.fault != null && Needs.withdrawn(lease, grid.nowS()).isPresent()) {
             // The agent does not know what the lease was promised.
             placement.usage.lower(Math.max(fromS, lease.faultS), toS, 0);
+        }
+        if (placement.node != null && lease.origin != Lease.Origin.DISK) {
+            OutageHours.dropCompensated(placement, fromS, toS);
         }
         if (placement.node != null) {
             placement.node.outages.forEach(

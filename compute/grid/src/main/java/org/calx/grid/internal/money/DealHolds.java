@@ -30,8 +30,20 @@ public record DealHolds(Grid grid) {
     public Map<String, Long> heldMicros(DealId deal) {
         return documents(deal)
                 .flatMap(document -> Held.allOf(document).stream())
-                .filter(held -> held.micros() != 0)
-                .collect(Collectors.toMap(held -> held.pocket().name(), Held::micros, Long::sum, TreeMap::new));
+                .filter(held -> held.balanceMicros() != 0)
+                .collect(Collectors.toMap(held -> held.pocket().name(), Held::balanceMicros, Long::sum, TreeMap::new));
+    }
+
+    /** Returns an account's first pocket with enough cash among the deals that a payment's reference can stand for. */
+    public Optional<Held> find(int accountId, long reference, long micros) {
+        Stream<DealId> deals = reference == 0
+                ? Stream.of(new DealId(GridDeals.BOND, accountId))
+                : Stream.of(GridDeals.LEASE, GridDeals.CONTRACT, GridDeals.BID)
+                        .map(kind -> new DealId(kind, reference));
+        return deals.flatMap(this::documents)
+                .flatMap(document -> Held.allOf(document).stream())
+                .filter(held -> held.accountId() == accountId && held.micros() >= micros)
+                .findFirst();
     }
 
     /** Gives each deal that holds cash its opening entry, if the store is from before the journal. */

@@ -167,8 +167,12 @@ public final class Held {
         provider.bondCommittedMicros += micros;
     }
 
-    /** Returns the balance. */
+    /** Returns what can be paid. An overdrawn pocket has nothing, and is left to the audit. */
     public long micros() {
+        return Math.max(0, balanceMicros());
+    }
+
+    long balanceMicros() {
         return balanceMicros.getAsLong();
     }
 

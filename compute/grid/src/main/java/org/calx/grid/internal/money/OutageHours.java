@@ -1,9 +1,11 @@
 package org.calx.grid.internal.money;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.ContractValue;
@@ -52,18 +54,20 @@ public record OutageHours(Grid grid, GridJournal journal) {
                             venuesDebt(providerId).reversed(),
                             Posting.Part.SET_OFF,
                             Commission.PAYEE_ID,
-                            reduce(grid.account(providerId), Long.MAX_VALUE))
+                            reduce(grid.account(providerId), item.difference.dataAs(Long.class)))
                     .post();
             return Optional.of(Recovery.outcomeOf(decision));
         });
     }
 
+    /** A debt that grows gets a new item, so that an operator dismisses only the amount that was shown. */
     private static Difference overdue(Account provider) {
         String text =
                 "the venue owes it %s for hours during an outage; pay that from the venue's own bank account, and dismiss this item"
                         .formatted(Amounts.decimal(provider.outageDueMicros));
         return Difference.of(ITEM_KIND, "provider " + provider.accountId, text, provider.accountId)
-                .withKey(provider.accountId + " " + provider.outageDueS);
+                .withKey(provider.accountId + " " + provider.outageDueS + " " + provider.outageDueMicros)
+                .withData(provider.outageDueMicros);
     }
 
     /**
@@ -106,16 +110,15 @@ public record OutageHours(Grid grid, GridJournal journal) {
         if (fromS >= toS) {
             return false;
         }
-        long billedUnitS = place.stream()
-                .flatMap(each -> each.placements.stream())
-                .filter(other -> other.nodeId == cut.nodeId)
-                .mapToLong(other -> other.usage.sum(fromS, toS))
-                .sum();
-        long unbilledUnitS =
-                Math.min(interval.units(), cut.units) * (toS - fromS) - cut.drawnUnitS(fromS, toS) - billedUnitS;
+        long unbilledUnitS = Math.min(interval.units(), cut.units) * (toS - fromS)
+                - cut.drawnUnitS(fromS, toS)
+                - billedUnitS(place, cut.nodeId, fromS, toS);
         // Many leases can have left the same GPUs before an outage, and only one of them ran on.
         Node node = grid.nodes.require(cut.nodeId);
-        long unitS = Math.min(unbilledUnitS, node.spec.units() * (toS - fromS) - node.compensatedUnits.sum(fromS, toS));
+        long freeUnitS = node.spec.units() * (toS - fromS)
+                - node.compensatedUnits.sum(fromS, toS)
+                - billedUnitS(grid.leases.open(), cut.nodeId, fromS, toS);
+        long unitS = Math.min(unbilledUnitS, freeUnitS);
         if (unitS <= 0) {
             return false;
         }
@@ -133,6 +136,28 @@ public record OutageHours(Grid grid, GridJournal journal) {
                 .owe(venuesDebt(cut.payee), Posting.Part.OUTAGE, cut.payee, micros)
                 .post();
         return true;
+    }
+
+    private static long billedUnitS(Collection<Lease> leases, long nodeId, long fromS, long toS) {
+        return leases.stream()
+                .filter(lease -> lease.origin != Lease.Origin.DISK)
+                .flatMap(lease -> lease.placements.stream())
+                .filter(placement -> placement.nodeId == nodeId)
+                .mapToLong(placement -> placement.usage.sum(fromS, toS))
+                .sum();
+    }
+
+    /** Takes the units for which the venue pays out of a placement's reported interval, so that no buyer pays for them too. */
+    public static void dropCompensated(Placement placement, long fromS, long toS) {
+        TreeMap<Long, Integer> steps = placement.node.compensatedUnits.steps;
+        steps.forEach((startS, units) -> {
+            if (units > 0) {
+                placement.usage.lower(
+                        Math.max(fromS, startS),
+                        Math.min(toS, steps.higherKey(startS)),
+                        Math.max(0, placement.node.spec.units() - units));
+            }
+        });
     }
 
     /** The provider's own price, up to the curve, since two friends can agree on any price. */

@@ -85,7 +85,7 @@ public final class Posting {
     /** Returns held cash to its owner. An overdrawn pocket returns nothing, and is left to the audit. */
     public Posting release(Purpose purpose, Held from, long micros) {
         Flow flow = new Flow(purpose, from.accountId(), from.accountId(), Flow.Booking.NONE);
-        return from.micros() < 0 ? this : pay(flow, from, micros);
+        return from.balanceMicros() < 0 ? this : pay(flow, from, micros);
     }
 
     /** Pays held cash to a flow's payee. */
