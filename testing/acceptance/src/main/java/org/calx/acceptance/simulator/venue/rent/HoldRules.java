@@ -14,6 +14,7 @@ import org.calx.grid.state.Conversion;
 import org.calx.grid.state.Document;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
+import org.calx.grid.state.Placement;
 
 /** What is held for leases, orders and bonds. Releases and funding are judged by the balances that they leave. */
 record HoldRules(Commit commit) {
@@ -104,9 +105,22 @@ record HoldRules(Commit commit) {
                 "wrong-held-rent",
                 lease,
                 heldMicros,
-                mayLack ? 0 : neededMicros - roundingMicros,
+                mayLack ? 0 : neededMicros - pausedMicros(lease) - roundingMicros,
                 maxMicros + roundingMicros);
         commit.requireEqual("wrong-held-rent", lease, lease.heldMicros, heldMicros);
+    }
+
+    /** The rent of the unsettled time in which a preempted lease has waited for machines. Its end moves by that time, which is free. */
+    private static long pausedMicros(Lease lease) {
+        long micros = 0;
+        long placedUntilS = lease.settledS;
+        for (Placement placement : lease.placements) {
+            if (lease.tier == Tier.SPOT) {
+                micros += Hours.rentMicros(lease, placedUntilS, placement.fromS);
+            }
+            placedUntilS = Math.max(placedUntilS, placement.toS);
+        }
+        return micros;
     }
 
     /** What a contract's instalment brings, which is that of the whole month even if it is late. */
