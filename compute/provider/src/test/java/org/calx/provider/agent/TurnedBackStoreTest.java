@@ -246,9 +246,10 @@ class TurnedBackStoreTest extends AgentTestBase {
         return Files.readString(tar, ISO_8859_1);
     }
 
+    /** The log is not turned back here, so the audit also reports the cash that it still holds for the lost leases. */
     private List<OpenItemView> unclaimed() {
         return operator.list("private/grid.get_open_items", new NoParams(), OpenItemView.class).stream()
-                .filter(item -> !"usage".equals(item.kind()))
+                .filter(item -> !List.of("usage", "held_cash").contains(item.kind()))
                 .toList();
     }
 }
