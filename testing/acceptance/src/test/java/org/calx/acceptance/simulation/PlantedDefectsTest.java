@@ -7,12 +7,10 @@ import java.util.function.Supplier;
 import org.calx.acceptance.simulator.Defect;
 import org.calx.acceptance.simulator.Simulation;
 import org.calx.acceptance.simulator.member.Assembly;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Every defect in the list is planted and must be found within some seeds, by the check that is there for it. */
-@Tag("long")
 class PlantedDefectsTest {
     private static final int MOST_SEEDS = 60;
     private static final int COMMANDS = 3_000;
