@@ -175,7 +175,7 @@ final class SimulatedCredit implements AutoCloseable {
         hasHurried = true;
     }
 
-    /** Returns the business date, unless somebody has chosen another pace or paused the clock. */
+    /** Returns the business date, unless a user has chosen another pace or paused the clock. */
     private Optional<String> dateAtUsualPace() {
         JsonNode venue = lender.call("public/calx.get_venue", ApiJson.MAPPER.createObjectNode());
         boolean isUsual = venue.at("/demo_clock/day_ms").asLong(0) == USUAL_DAY_MS

@@ -16,7 +16,7 @@ import org.calx.service.account.Notice;
 
 /**
  * The terms on which a lease renews. Its price rises only after its fixed time, after a notice, and as far as its buyer has accepted.
- * It is then fixed anew.
+ * The price is then fixed again.
  */
 record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
     /** A lease this young renews at its own price, which its own demand may since have raised. */

@@ -46,7 +46,7 @@ record TermRules(Commit commit) {
         });
     }
 
-    /** Hours that were sold keep their price. A workload's later hours may be bought anew, at no more than its renewal's price. */
+    /** Hours that were sold keep their price. A workload's later hours may be bought again, at no more than its renewal's price. */
     private void checkPrices(Lease before, Lease lease) {
         lease.pricesMicros.forEach((fromS, micros) -> {
             long oldMicros = Hours.priceMicros(before, fromS);

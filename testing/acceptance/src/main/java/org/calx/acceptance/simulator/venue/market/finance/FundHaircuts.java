@@ -7,7 +7,7 @@ import java.util.Map;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.AccountStatus;
 
-/** What a fund pays for another's default is borne by its owners of that time, who also get what comes back. */
+/** What a fund pays for another's default is charged to its owners of that time, who also get what comes back. */
 record FundHaircuts(Commit commit, Doc fund) {
     static final String PAID = "unshared_paid";
     static final String REPAID = "unshared_repaid";
