@@ -17,6 +17,8 @@ import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.power.PowerZone;
+import org.calx.model.ProductSpec;
+import org.calx.service.Underlyings;
 import org.calx.table.TableFault;
 import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.Commodity;
@@ -69,6 +71,11 @@ final class Benchmarks {
     /** The benchmark on which a product settles. */
     String of(String code) {
         return stated.containsKey(code) ? stated.get(code).benchmark() : code;
+    }
+
+    /** What a product is about by this file. */
+    Underlying underlying(ProductSpec product) {
+        return stated.getOrDefault(product.code(), Underlyings.DEFAULTS.of(product));
     }
 
     /** The index and the page tell peak hours and tokens by their names, so a wrong name would settle them on another price. */

@@ -1,6 +1,10 @@
 package org.calx.venue;
 
+import com.typesafe.config.ConfigUtil;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -8,10 +12,12 @@ import org.calx.app.config.ConfigFile;
 import org.calx.support.internal.proxy.ProxySetting;
 import org.calx.venue.internal.collect.CollectorSettings;
 import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.folder.RuleFile;
 
 /** The collectors of {@code venue.conf}. */
 final class CollectorSections {
     private static final String SECTION = "services.index.collectors";
+    private static final String OUTSIDE = "outside";
 
     private CollectorSections() {}
 
@@ -28,10 +34,62 @@ final class CollectorSections {
         }
     }
 
-    /** Their part of the index's file. A copy of the venue asks no source. */
+    /** The benchmarks that {@code venue.conf} takes from other administrators. */
+    static Set<String> outsideWanted(VenueFolder folder) {
+        return CollectorSettings.readAll(read(folder), SECTION).stream()
+                .flatMap(collector -> collector.benchmark().stream())
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** The outside benchmarks that have been applied. A folder that has not recorded them runs on those of its {@code venue.conf}. */
+    static Set<String> outsideInForce(VenueFolder folder) {
+        Path rule = RuleFile.OUTSIDE_BENCHMARKS.in(folder);
+        if (!Files.exists(rule)) {
+            return outsideWanted(folder);
+        }
+        ConfigFile file = ConfigFile.readWithAnyKeys(rule);
+        return file.has(OUTSIDE) ? Set.copyOf(file.texts(OUTSIDE)) : Set.of();
+    }
+
+    /** Records the outside benchmarks in force, below a rule file's header, unless the folder already has. */
+    static void recordOutside(VenueFolder folder, String header) {
+        if (!Files.exists(RuleFile.OUTSIDE_BENCHMARKS.in(folder))) {
+            VenueFolder.write(RuleFile.OUTSIDE_BENCHMARKS.in(folder), header + ruleText(folder));
+        }
+    }
+
+    /** The text that puts the wanted outside benchmarks in force; empty until the folder has recorded those in force. */
+    static Optional<String> rule(VenueFolder folder) {
+        return Files.exists(RuleFile.OUTSIDE_BENCHMARKS.in(folder)) ? Optional.of(ruleText(folder)) : Optional.empty();
+    }
+
+    private static String ruleText(VenueFolder folder) {
+        List<String> names =
+                outsideWanted(folder).stream().map(ConfigUtil::quoteString).toList();
+        return names.isEmpty() ? "" : OUTSIDE + " = " + names + "\n";
+    }
+
+    private static ConfigFile read(VenueFolder folder) {
+        return Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
+    }
+
+    /**
+     * Their part of the index's file. A copy of the venue asks no source, and a restart changes no product's benchmark.
+     *
+     * @throws org.calx.app.UserError if an outside benchmark in force has lost its collector
+     */
     static String text(VenueFolder folder) {
-        ConfigFile file = Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
+        ConfigFile file = read(folder);
+        Set<String> outside = outsideInForce(folder);
+        if (!outsideWanted(folder).containsAll(outside)) {
+            throw file.wrong(
+                    SECTION,
+                    "must collect " + new TreeSet<>(outside)
+                            + "; remove a benchmark only with calx venue apply, while the venue runs");
+        }
         String text = CollectorSettings.readAll(file, SECTION).stream()
+                .filter(collector ->
+                        collector.benchmark().map(outside::contains).orElse(true))
                 .map(CollectorSettings::configText)
                 .collect(Collectors.joining());
         if (!text.isEmpty() && file.has(ProxySetting.KEY)) {

@@ -95,6 +95,7 @@ public final class ProcessFiles {
                         files.put(rule, text);
                     }
                 });
+        CollectorSections.rule(folder).ifPresent(text -> files.put(RuleFile.OUTSIDE_BENCHMARKS, text));
         files.put(RuleFile.DAY_END, venue.dayEndText());
         files.put(RuleFile.CALENDAR, venue.calendarText());
         return files;
@@ -141,6 +142,7 @@ public final class ProcessFiles {
     /** Writes each process's file and the list of processes. @return the names of those that are new, changed or gone */
     public List<String> writeProcesses() {
         Assignments.save(folder, appliedServices());
+        CollectorSections.recordOutside(folder, HEADER);
         processes.clear();
         Upkeep upkeep = Upkeep.read(folder);
         Upkeep.announceBucket(folder);

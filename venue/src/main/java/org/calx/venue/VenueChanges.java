@@ -51,6 +51,7 @@ public final class VenueChanges {
      * @throws UserError if the file changes what is fixed once defined, such as a product's tick
      */
     public static List<VenueChange> between(VenueFolder folder, VenueDefinition wanted, VenueMirror venue) {
+        new BenchmarkChanges(folder, venue).check(wanted.products());
         VenueChanges plan = new VenueChanges(folder, wanted, venue);
         CapacityChange.between(folder, wanted.limits(), venue).ifPresent(plan.changes::add);
         VenueSender.of(wanted.deployment()).stream()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -60,6 +61,23 @@ class ManualFixingTest {
         venue.runFor(Duration.ofSeconds(10));
 
         assertThat(venue.status().out()).contains("no model has enough owners", "calx-5-few");
+    }
+
+    @Test
+    void aTypedFixingAllowsOneLotOnAnIndexOfRents() throws IOException {
+        Files.writeString(venue.folder().resolve("venue.conf"), """
+                products.A100RENT = ${products.A100} { benchmark = A100-RENT }
+                markets.COMPUTE.months.A100RENT { count = 2, units = 730 }
+                """, StandardOpenOption.APPEND);
+        venue.operate("apply").orThrow();
+        assertPublished("A100RENT --price 1.20");
+        venue.runFor(Duration.ofSeconds(30));
+        venue.settle();
+        assertThat(SimulatedVenueTest.customer(venue, 1)
+                        .call("public/get_instrument", "'instrument_name': 'A100RENT-30SEP26'")
+                        .get("position_limit")
+                        .asInt())
+                .isOne();
     }
 
     @Test

@@ -10,6 +10,7 @@ public enum RuleFile {
     SERVICES,
     BENCHMARKS,
     CURVE,
+    OUTSIDE_BENCHMARKS,
     UNDERLYINGS,
     OWN_PROVIDER,
     DAY_END,

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.supervisor.AdminClient;
+import org.calx.table.internal.Underlying;
 import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
@@ -102,13 +103,26 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
         boolean hasOne = file.has(section)
                 && file.names(section).stream()
                         .anyMatch(name -> file.has(section + "." + ConfigUtil.joinPath(name, "benchmark")));
+        String code = firstProduct().orElse("CODE");
+        String product = ConfigUtil.joinPath("products", code);
+        String market = file.text(product + ".market", "MARKET");
+        Underlying own = Underlying.ofIndex(code);
+        String benchmark =
+                Underlying.ofModel(own.model(), own.region(), file.text(product + ".currency", own.currency()))
+                                .benchmark()
+                        + "-TRADED";
+        String lines = String.join(
+                "\n",
+                "%s = ${%s} { benchmark = %s }"
+                        .formatted(ConfigUtil.joinPath("products", code + "TRADED"), product, benchmark),
+                ConfigUtil.joinPath("markets", market, "months", code + "TRADED") + " { count = 13, units = 730 }",
+                "%s.vendor { source = csv, prices = benchmark, benchmark = %s,".formatted(section, benchmark),
+                "  url = \"URL\", licence = \"TERMS\", fields { date = COLUMN, price = COLUMN } }");
         return Check.step(
                         "benchmark",
                         State.of(hasOne),
-                        "License a benchmark of traded prices before the first deal, because list prices can stand still while rents move.",
-                        section + ".vendor { source = csv, prices = benchmark, benchmark = "
-                                + firstProduct().orElse("CODE")
-                                + ",\n  url = \"URL\", licence = \"TERMS\", fields { date = COLUMN, price = COLUMN } }",
+                        "License a benchmark of traded prices and list a product on it, because list prices can stand still while rents move.",
+                        lines,
                         operate("venue apply"))
                 .asOption();
     }

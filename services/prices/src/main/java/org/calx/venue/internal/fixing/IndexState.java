@@ -148,7 +148,9 @@ public record IndexState(
                 .filter(row -> row.date().toEpochDay() <= last.get().day())
                 .findFirst()
                 .map(row -> limitLots(row, product, listings, rules.minPositionLots(), stakedHours))
-                .orElse(0L);
+                .filter(lots -> lots > 0)
+                // A fixing that is typed in lists a product on rents before any rental supports a position.
+                .orElse(Underlying.isOfRents(benchmark) && !outside.contains(benchmark) ? 1L : 0L);
         return micros == product.indicativeMicros()
                         && Math.max(day, last.get().day())
                                 == Math.max(
