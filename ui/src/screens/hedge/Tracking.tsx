@@ -20,6 +20,7 @@ export interface IndexTracking {
   own?: Rents;
   warning?: 'own_rents' | 'venue_rents' | 'list_prices';
   fitting_product?: string;
+  slope?: { yearly_change: number; index_trend?: number; weeks: number; term_trend?: number };
 }
 
 const en = {
@@ -29,6 +30,11 @@ const en = {
     'The index relies on list prices. If they stand still while rents move, this hedge pays little or nothing.',
   contract: 'Fix the rent itself with a firm contract',
   fitting: (product: string) => `The index of ${product} fits better: choose that product.`,
+  fits: 'This index has followed your rents.',
+  slope: (change: string) => `Later months change by ${change} a year.`,
+  trend: (change: string, weeks: number) => `The index’s trend over ${weeks} weeks is ${change}.`,
+  assumed: 'The operator assumes that GPUs age.',
+  terms: (change: string) => `Term prices imply ${change}.`,
   weight: (share: string) => `Trades and firm offers make up ${share} of the index.`,
   venue: 'This venue’s rents',
   own: 'Your rents',
@@ -42,6 +48,11 @@ const zh: typeof en = {
   list_prices: '指数依赖挂牌价。若租金变动而挂牌价不动，此套保几乎不会赔付。',
   contract: '用长期合同直接锁定租金',
   fitting: (product) => `${product} 的指数更贴合，请选择该品种。`,
+  fits: '该指数一直跟随您的租金。',
+  slope: (change) => `远月价格每年变动 ${change}。`,
+  trend: (change, weeks) => `指数 ${weeks} 周的趋势为 ${change}。`,
+  assumed: '运营方假定 GPU 会老化。',
+  terms: (change) => `长期租价隐含 ${change}。`,
   weight: (share) => `成交和确定报价占指数的 ${share}。`,
   venue: '本交易所的租金',
   own: '您的租金',
@@ -65,6 +76,7 @@ export function Tracking({ product }: { product: string }) {
 export function TrackingFacts({ tracking, hasContracts }: { tracking: IndexTracking; hasContracts: boolean }) {
   const texts = useTranslated({ en, zh });
   const format = useFormat();
+  const { slope } = tracking;
   const percent = (share: number) => `${format.decimal(100 * share, 0)}%`;
   const figures = (whose: string, rents?: Rents) =>
     rents && (
@@ -82,15 +94,21 @@ export function TrackingFacts({ tracking, hasContracts }: { tracking: IndexTrack
     <div className={css.tracking} data-testid="tracking">
       {tracking.warning && (
         <p className={css.warning}>
-          {texts[tracking.warning]}{' '}
-          {tracking.fitting_product
-            ? texts.fitting(tracking.fitting_product)
-            : hasContracts && <a href="#machines/months">{texts.contract}</a>}
+          {!tracking.fitting_product && hasContracts && <a href="#machines/months">{texts.contract}</a>}
+          {texts[tracking.warning]} {tracking.fitting_product && texts.fitting(tracking.fitting_product)}
         </p>
       )}
+      {!tracking.warning && tracking.own && <p>{texts.fits}</p>}
       {tracking.trade_weight !== undefined && <p>{texts.weight(percent(tracking.trade_weight))}</p>}
       {figures(texts.venue, tracking.venue)}
       {figures(texts.own, tracking.own)}
+      {slope && (
+        <p>
+          {texts.slope(percent(slope.yearly_change))}{' '}
+          {slope.index_trend === undefined ? texts.assumed : texts.trend(percent(slope.index_trend), slope.weeks)}{' '}
+          {slope.term_trend !== undefined && texts.terms(percent(slope.term_trend))}
+        </p>
+      )}
     </div>
   );
 }

@@ -5,6 +5,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.risk.internal.CurveSettings;
 import org.calx.service.internal.curve.Ageing;
+import org.calx.service.internal.curve.SlopeRule;
 
 /** The section {@code curve} of {@code venue.conf}, which the publisher enforces. */
 final class CurveSection {
@@ -25,10 +26,12 @@ final class CurveSection {
             if (!codes.contains(code)) {
                 throw file.wrong(CurveSettings.section(code), "must name one of the products " + codes);
             }
-            String ageing = CurveSettings.section(code) + "." + Ageing.KEY;
-            if (file.has(ageing)
-                    && products.get(codes.indexOf(code)).spec(1, 1).productClass() != ProductClass.COMPUTE) {
-                throw file.wrong(ageing, "is only for compute products; remove it");
+            boolean isCompute = products.get(codes.indexOf(code)).spec(1, 1).productClass() == ProductClass.COMPUTE;
+            for (String key : List.of(Ageing.KEY, SlopeRule.KEY)) {
+                String path = CurveSettings.section(code) + "." + key;
+                if (file.has(path) && !isCompute) {
+                    throw file.wrong(path, "is only for compute products; remove it");
+                }
             }
         }
     }

@@ -2,9 +2,14 @@ package org.calx.app.compute;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.calx.analytics.internal.bill.IndexTracking;
+import org.calx.analytics.internal.bill.SlopeEvidence;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.cli.Terminal;
+import org.calx.grid.client.RpcException;
 import org.calx.model.Side;
 import org.calx.risk.internal.house.HedgeShapes.CappedExits;
 import org.calx.risk.internal.house.HedgeShapes.CappedLeg;
@@ -97,25 +102,41 @@ final class CappedCommands {
             terminal()
                     .result(
                             result,
-                            () ->
-                                    "The rent is %.2f %s, at %.4f an hour on the curve. The move is %.0f %% against the hedge.%n%s"
-                                                    .formatted(
-                                                            result.rent(),
-                                                            result.currency(),
-                                                            result.curvePrice(),
-                                                            result.move().movePointRight(2),
-                                                            Terminal.table(
-                                                                    "WAY,PRICE,CASH NOW,CASH FOR THE MOVE,HOLDS FROM,TO,NOTE",
-                                                                    result.ways(),
-                                                                    way -> List.of(
-                                                                            way.kind(),
-                                                                            way.price(),
-                                                                            way.cashNow(),
-                                                                            way.cashAtWorst(),
-                                                                            way.low(),
-                                                                            way.high(),
-                                                                            note(way.obstacle(), way.waits()))))
-                                            + waitingOrders(result));
+                            () -> indexNotes()
+                                    + "The rent is %.2f %s, at %.4f an hour on the curve. The move is %.0f %% against the hedge.%n%s"
+                                            .formatted(
+                                                    result.rent(),
+                                                    result.currency(),
+                                                    result.curvePrice(),
+                                                    result.move().movePointRight(2),
+                                                    Terminal.table(
+                                                            "WAY,PRICE,CASH NOW,CASH FOR THE MOVE,HOLDS FROM,TO,NOTE",
+                                                            result.ways(),
+                                                            way -> List.of(
+                                                                    way.kind(),
+                                                                    way.price(),
+                                                                    way.cashNow(),
+                                                                    way.cashAtWorst(),
+                                                                    way.low(),
+                                                                    way.high(),
+                                                                    note(way.obstacle(), way.waits()))))
+                                    + waitingOrders(result));
+        }
+
+        /** Whether the index fits the customer's rents, and the evidence of its slope. The prices hold without the analytics service. */
+        private String indexNotes() {
+            try {
+                IndexTracking tracking = rpc().call(
+                                "private/analytics.get_own_tracking",
+                                new IndexTracking.TrackingQuery(need.product),
+                                IndexTracking.class);
+                return Stream.of(tracking.advice(), tracking.slope().map(SlopeEvidence::describe))
+                        .flatMap(Optional::stream)
+                        .map("%s%n"::formatted)
+                        .collect(Collectors.joining());
+            } catch (RpcException _) {
+                return "It is unknown whether the index follows your rents.%n".formatted();
+            }
         }
     }
 

@@ -14,6 +14,7 @@ import org.calx.model.Currency;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
 import org.calx.service.internal.curve.Ageing;
+import org.calx.service.internal.curve.SlopeRule;
 import org.calx.table.TableFault;
 import org.calx.table.internal.Accelerators;
 import org.calx.table.internal.Commodity;
@@ -33,11 +34,13 @@ public final class Underlyings {
 
     private final Map<String, Underlying> stated;
     private final Accelerators accelerators;
-    private final Function<ProductSpec, Optional<Ageing>> ageing;
+    private final Function<ProductSpec, Optional<SlopeRule>> slopeRules;
 
     private Underlyings(
-            Map<String, Underlying> stated, Accelerators accelerators, Function<ProductSpec, Optional<Ageing>> ageing) {
-        this.ageing = ageing;
+            Map<String, Underlying> stated,
+            Accelerators accelerators,
+            Function<ProductSpec, Optional<SlopeRule>> slopeRules) {
+        this.slopeRules = slopeRules;
         this.stated = stated;
         this.accelerators = accelerators;
     }
@@ -57,14 +60,14 @@ public final class Underlyings {
                             file.text(place + ".currency")));
         }
         // A wrong slope must stop the start, and not the first valuation.
-        Ageing.read(file, "curve");
-        Map<ProductSpec, Optional<Ageing>> slopes = new ConcurrentHashMap<>();
+        SlopeRule.read(file, "curve");
+        Map<ProductSpec, Optional<SlopeRule>> slopes = new ConcurrentHashMap<>();
         Optional<Path> own = file.optionalPath("accelerators");
         try {
             return new Underlyings(
                     stated,
                     own.map(Accelerators.builtIn()::with).orElse(Accelerators.builtIn()),
-                    product -> slopes.computeIfAbsent(product, _ -> Ageing.of(file, product)));
+                    product -> slopes.computeIfAbsent(product, _ -> SlopeRule.of(file, product)));
         } catch (TableFault e) {
             throw file.wrong("accelerators", "cannot be used: " + e.getMessage());
         }
@@ -90,9 +93,19 @@ public final class Underlyings {
                 product.currency().name());
     }
 
-    /** The continuous yearly rate at which a product's rent is expected to fall; empty if the venue states none. */
+    /** The continuous yearly rate at which the rent of a product's GPUs falls as they age; empty if the venue states none. */
     public Optional<Double> yearlyDecay(ProductSpec product) {
-        return ageing.apply(product).map(Ageing::yearlyDecay);
+        return slopeRule(product).map(rule -> rule.ofCollateral().yearlyDecay());
+    }
+
+    /** The rule of a product's slope; empty for a flat curve. Internal: not a supported API. */
+    public Optional<SlopeRule> slopeRule(ProductSpec product) {
+        return slopeRules.apply(product);
+    }
+
+    /** The present slope of a product's curve; empty if it has no rule. Internal: not a supported API. */
+    public Optional<Ageing> slope(ProductView product) {
+        return slopeRule(product.spec).map(rule -> rule.ofCurve(product.fixings));
     }
 
     /** The catalogue's name of a model. */

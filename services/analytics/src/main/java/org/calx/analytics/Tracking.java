@@ -10,6 +10,7 @@ import org.calx.analytics.internal.bill.IndexTracking;
 import org.calx.analytics.internal.bill.IndexTracking.TrackingQuery;
 import org.calx.analytics.internal.bill.Planner;
 import org.calx.analytics.internal.bill.RentTracking;
+import org.calx.analytics.internal.bill.SlopeEvidence;
 import org.calx.model.ClearingOrder.PublishIndexState;
 import org.calx.model.ProductClass;
 import org.calx.model.RiskRules;
@@ -78,11 +79,15 @@ record Tracking(ServiceRuntime runtime, MeteredUses uses) {
     }
 
     private IndexTracking of(ProductView product, int accountId) {
-        return IndexTracking.of(
+        IndexTracking tracking = IndexTracking.of(
                 product.spec.code(),
                 tradeWeight(product),
                 compare(product, MeteredUses.VENUE),
                 accountId == MeteredUses.VENUE ? Optional.empty() : compare(product, accountId));
+        return runtime.underlyings()
+                .slopeRule(product.spec)
+                .map(rule -> tracking.with(SlopeEvidence.of(rule, product.fixings)))
+                .orElse(tracking);
     }
 
     /** An index that is typed in has no trades behind it. */

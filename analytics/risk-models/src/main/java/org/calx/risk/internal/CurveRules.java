@@ -7,6 +7,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
 import org.calx.service.internal.curve.Ageing;
+import org.calx.service.internal.curve.SlopeRule;
 
 /**
  * What counts as evidence for one product's curve. Shares are fractions: 0.1 is 10 %.
@@ -22,7 +23,7 @@ import org.calx.service.internal.curve.Ageing;
  * @param indexDays calendar days of fixings whose mean is expected of open days
  * @param staleIndexDays max business days since the last fixing
  * @param isWithinLimits whether a month is marked and settled within its daily limits
- * @param ageing the stated slope; without one, far months are treated like near ones
+ * @param slopeRule gives the slope; without one, far months are treated like near ones
  */
 public record CurveRules(
         long quoteTimeNs,
@@ -36,7 +37,7 @@ public record CurveRules(
         int indexDays,
         int staleIndexDays,
         boolean isWithinLimits,
-        Optional<Ageing> ageing) {
+        Optional<SlopeRule> slopeRule) {
     static final Set<String> KEYS = Set.of(
             "quote-time",
             "min-lots",
@@ -49,6 +50,7 @@ public record CurveRules(
             "index-days",
             "stale-index-days",
             "within-limits",
+            SlopeRule.KEY,
             Ageing.KEY);
 
     private static final long QUOTE_TIME_NS = Duration.ofMinutes(10).toNanos();
@@ -81,11 +83,11 @@ public record CurveRules(
                 usual.indexDays,
                 usual.staleIndexDays,
                 usual.isWithinLimits,
-                usual.ageing);
+                usual.slopeRule);
     }
 
     /** These rules with the keys that a section sets, and with a slope. */
-    CurveRules with(ConfigFile file, String section, Optional<Ageing> slope) {
+    CurveRules with(ConfigFile file, String section, Optional<SlopeRule> slope) {
         String at = section + ".";
         return new CurveRules(
                 file.duration(at + "quote-time", Duration.ZERO, MAX_QUOTE_TIME, Duration.ofNanos(quoteTimeNs))

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.calx.app.config.ConfigFile;
 import org.calx.model.ProductClass;
 import org.calx.model.ProductSpec;
-import org.calx.service.internal.curve.Ageing;
+import org.calx.service.internal.curve.SlopeRule;
 
 /**
  * The curve's configuration.
@@ -38,11 +38,11 @@ public record CurveSettings(Function<ProductSpec, CurveRules> rules, Set<Integer
             Set<String> keys = new HashSet<>(CurveRules.KEYS);
             keys.add("products");
             file.refuseUnknown(SECTION, keys);
-            any.with(file, SECTION, Ageing.read(file, SECTION));
+            any.with(file, SECTION, SlopeRule.read(file, SECTION));
         }
         for (String code : products(file)) {
             file.refuseUnknown(section(code), CurveRules.KEYS);
-            any.with(file, section(code), Ageing.read(file, section(code)));
+            any.with(file, section(code), SlopeRule.read(file, section(code)));
         }
         Set<Integer> house = new HashSet<>();
         for (String name : file.has(HOUSE) ? file.names(HOUSE) : Set.<String>of()) {
@@ -51,7 +51,7 @@ public record CurveSettings(Function<ProductSpec, CurveRules> rules, Set<Integer
         return new CurveSettings(
                 product -> CurveRules.defaults(product)
                         .with(file, SECTION, Optional.empty())
-                        .with(file, section(product.code()), Ageing.of(file, product)),
+                        .with(file, section(product.code()), SlopeRule.of(file, product)),
                 Set.copyOf(house),
                 file.whole("widest-spread-ticks", 1, Integer.MAX_VALUE, 0));
     }

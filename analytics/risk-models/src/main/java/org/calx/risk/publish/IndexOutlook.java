@@ -28,6 +28,9 @@ final class IndexOutlook {
     private final Fixing last;
     private final boolean isStale;
 
+    /** Computed at its first use, since most updates only follow an order and need none. */
+    private Ageing slope;
+
     IndexOutlook(ProductView product, CurveRules rules) {
         this.product = product;
         this.rules = rules;
@@ -73,15 +76,18 @@ final class IndexOutlook {
 
     /** The mean over a contract's calendar months, or the flat curve's value if no slope is stated. */
     private double overMonths(InstrumentSpec future, ToDoubleBiFunction<Ageing, YearMonth> value, double flat) {
-        if (rules.ageing().isEmpty() || future.perpetual() != null) {
+        if (rules.slopeRule().isEmpty() || future.perpetual() != null) {
             return flat;
+        }
+        if (slope == null) {
+            slope = rules.slopeRule().get().ofCurve(product.fixings);
         }
         YearMonth lastMonth = Ageing.monthOf(future.lastFixingDay());
         return Stream.iterate(
                         Ageing.monthOf(future.firstFixingDay()),
                         month -> !month.isAfter(lastMonth),
                         month -> month.plusMonths(1))
-                .mapToDouble(month -> value.applyAsDouble(rules.ageing().get(), month))
+                .mapToDouble(month -> value.applyAsDouble(slope, month))
                 .average()
                 .orElse(flat);
     }

@@ -76,9 +76,14 @@ public record Market(Books books, ProductView product) {
         return books.runtime.underlyings().yearlyDecay(product.spec).orElse(books.settings.rentDecay());
     }
 
-    /** The expected price on a day since 1970-01-01 by the stated slope, in micros; empty without a slope or a price. */
+    /** The expected price on a day since 1970-01-01 by the curve's slope, in micros; empty without a slope or a price. */
     public Optional<Long> agedMicros(long day) {
-        FinalPrices curve = new FinalPrices(books.runtime, product);
+        double decay = books.runtime
+                .underlyings()
+                .slope(product)
+                .map(Ageing::yearlyDecay)
+                .orElse(0.0);
+        FinalPrices curve = new FinalPrices(books.runtime, product, decay);
         return curve.ageing()
                 .filter(_ -> !curve.isEmpty())
                 .map(_ -> curve.monthMicros(Ageing.monthOf(day), Ageing.monthOf(books.nowS / Books.DAY_S)));

@@ -40,13 +40,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Five ways to a wrong price, on the venue of {@code calx init} under {@code calx up}, with simulated prices and machines. Six clouds list
+ * Ways to a wrong price, on the venue of {@code calx init} under {@code calx up}, with simulated prices and machines. Six clouds list
  * H100 at 2.50, and a seventh keeps raising its price and relisting. H200 is fixed by hand.
  */
 @Tag("long")
 class FitPricesTest {
     private static final LocalDate FIRST = LocalDate.of(2026, 8, 31);
     private static final String PUSHED = "'instrument_name': 'H100-30OCT26'";
+    private static final String HEDGED = "'instrument_name': 'H100-30SEP26'";
     private static final String QUOTED = "'instrument_name': 'H200-30OCT26'";
 
     @TempDir
@@ -77,10 +78,59 @@ class FitPricesTest {
         provider();
         moveTo(0, "09:30");
 
+        aCallAndAPutKeepParity(provider);
         quotesChangeNoSecurity(provider);
         listingChangesNoCollateral(provider);
         theMakerFollowsTheIndex();
-        rentsHaveTheirOwnIndex();
+        trade(provider, HEDGED, 64, 2.50);
+        approvedRentsHaveTheirOwnIndex();
+        theListIndexFollowsTwoClouds();
+    }
+
+    /** The future stands at the strike, so the two options are worth the same although they trade apart. */
+    private void aCallAndAPutKeepParity(Client seller) {
+        List<String> pair = call(lab, "public/get_instruments", "'currency': 'H100', 'kind': 'option'")
+                .valueStream()
+                .filter(option -> option.get("strike").asDouble() == 2.5)
+                .map(option -> option.get("instrument_name").asString())
+                .filter(name -> name.startsWith("H100-30SEP26"))
+                .map("'instrument_name': '%s'"::formatted)
+                .toList();
+        assertThat(pair).hasSize(2);
+        trade(seller, pair.getFirst(), 1, 0.10);
+        trade(seller, pair.getLast(), 1, 0.14);
+        moveTo(0, "09:31");
+        for (String option : pair) {
+            Poll.slowlyUntil(
+                    "the mark lies midway between the trades",
+                    () -> Math.abs(ticker(option, "mark_price") - 0.12) < 0.005);
+        }
+    }
+
+    private void trade(Client seller, String instrument, int lots, double price) {
+        call(seller, "private/sell", instrument + ", 'amount': %d, 'price': %s", lots, price);
+        JsonNode bought = call(lab, "private/buy", instrument + ", 'amount': %d, 'price': %s", lots, price);
+        assertThat(bought.at("/order/filled_amount").asInt()).isEqualTo(lots);
+    }
+
+    /** Two of seven clouds add a tenth. The one that keeps relisting counts for no more than they do. */
+    private void theListIndexFollowsTwoClouds() {
+        moveTo(2, "20:30");
+        Poll.slowlyUntil("the index rises", () -> ticker(HEDGED, "index_price") > 2.5);
+        double index = ticker(HEDGED, "index_price");
+        assertThat(index).isBetween(2.56, 2.61);
+        Poll.slowlyUntil("the hedge follows", () -> Math.abs(ticker(HEDGED, "mark_price") - index) < 0.01);
+        assertThat(tracking().at("/slope/yearly_change").decimalValue())
+                .as("one move is no trend")
+                .isZero();
+        assertThat(tracking().at("/slope/weeks").asInt()).isPositive();
+    }
+
+    /** The lab's hedge and the security of its contract. */
+    private List<JsonNode> openDeals() {
+        return List.of(
+                call(lab, "private/get_position", HEDGED).required("profit_loss_since_entry"),
+                call(lab, "private/grid.get_contract", "'contract_id': 1").requiredAt("/buyer_security/required"));
     }
 
     private void quotesChangeNoSecurity(Client provider) {
@@ -156,13 +206,13 @@ class FitPricesTest {
         }
     }
 
-    private void rentsHaveTheirOwnIndex() {
+    private void approvedRentsHaveTheirOwnIndex() {
         assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
         assertThat(tracking().get("warning").asString()).isEqualTo("list_prices");
         for (int renter = 0; renter < 20; renter++) {
             Client buyer = customer();
             clusters.forEach(SimulatedCluster::heartbeat);
-            System.out.println("offers before rental " + renter + ": " + call(buyer, "public/grid.get_prices", ""));
+
             call(
                     buyer,
                     "private/grid.rent",
@@ -172,12 +222,15 @@ class FitPricesTest {
         moveTo(1, "19:00");
         moveTo(1, "20:01");
         assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
+        List<JsonNode> before = openDeals();
         Client officer = venue.client(0, "compliance");
         IntStream.rangeClosed(1, accounts).forEach(account -> approve(officer, account));
         moveTo(1, "20:30");
         Poll.slowlyUntil("approved rents are printed", () -> prints().contains(
                         ",H100-RENT,3.900000,3,3.900000,3.900000,trades"));
         assertThat(ticker(PUSHED, "index_price")).isEqualTo(2.5);
+        venue.operate("clock --wait");
+        assertThat(openDeals()).isEqualTo(before);
         venue.succeed("index verify " + folder.resolve("v/index/out"));
     }
 
@@ -191,15 +244,16 @@ class FitPricesTest {
 
     private void writePrices() throws IOException {
         List<String> lines = new ArrayList<>(List.of(ObservationCsv.HEADER));
-        for (int day = 0; day < 32; day++) {
+        for (int day = 0; day <= 32; day++) {
             for (int cloud = 0; cloud < 7; cloud++) {
                 int step = cloud == 0 ? day : 0;
+                boolean hasRisen = day == 32 && cloud >= 5;
                 lines.add("%s,list,c%d,,US,H100,%d,on-demand,USD,gpu-hour,%s,,direct,0"
                         .formatted(
                                 FIRST.plusDays(day - 30),
                                 cloud,
                                 1 + step / 3,
-                                List.of(2.5, 2.8, 3.14).get(step % 3)));
+                                hasRisen ? 2.75 : List.of(2.5, 2.8, 3.14).get(step % 3)));
             }
         }
         Files.write(Files.createDirectories(folder.resolve("v/prices")).resolve("lists.csv"), lines);

@@ -11,13 +11,16 @@ import java.nio.file.Path;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.SimulatedVenue.Result;
+import org.calx.acceptance.simulator.venue.market.RulebookSlope;
 import org.calx.grid.client.Rpc;
 import org.calx.service.method.ApiJson;
 import org.calx.service.supervisor.AdminClient;
@@ -128,7 +131,7 @@ final class Rehearsal {
         operate("clock", "--set", date + "T20:30:00Z", "--hold", "--wait");
         assertThat(heldReferencePrice())
                 .as("the mark follows the fixing")
-                .isCloseTo(fixings().get(date) * heldShare(date), within(3e-6));
+                .isCloseTo(fixings().get(date) * heldShare(), within(3e-6));
         assertThat(status("index").contains("collector south has no prices"))
                 .as("whether a dead source is reported on %s", date)
                 .isEqualTo(isSourceDead);
@@ -152,10 +155,8 @@ final class Rehearsal {
         }
     }
 
-    /** The rulebook's slope: 17.5 % a year, from 62 days after a fixing to the middle of the month. */
-    private static double heldShare(LocalDate date) {
-        long days = LocalDate.of(2027, 2, 15).toEpochDay() - date.plusDays(62).toEpochDay();
-        return Math.exp(-0.175 * Math.max(0, days) / 365);
+    private double heldShare() {
+        return RulebookSlope.share(new TreeMap<>(fixings()), YearMonth.of(2027, 2));
     }
 
     private double heldReferencePrice() {

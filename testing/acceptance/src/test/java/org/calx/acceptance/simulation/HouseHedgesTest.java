@@ -74,8 +74,8 @@ class HouseHedgesTest extends HouseStory {
                     EXECUTE, hedger.call("private/risk.get_capped_exits", "").at("/exits/0/trade"));
             assertThat(heldMonths(hedger)).isZero();
         }
-        // At 60 % above its price, the lab's hedge is worth most of its band of about 0.92 on 560,640 hours.
-        assertThat(money(hedgers.getFirst(), "equity")).isBetween(450_000.0, 540_000.0);
+        // At 60 % above its price, the lab's hedge is worth most of its band of about 0.99 on 560,640 hours.
+        assertThat(money(hedgers.getFirst(), "equity")).isBetween(485_000.0, 580_000.0);
         assertThat(money(hedgers.getLast(), "equity")).isBetween(0.0, 50_000.0);
     }
 

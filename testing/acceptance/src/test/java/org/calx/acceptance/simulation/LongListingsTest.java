@@ -37,8 +37,8 @@ class LongListingsTest {
                     .isTrue();
             assertThat(names(buyer, "future")).contains(LAST_MONTH, "H100-Q2.29");
 
-            cross(seller, buyer, "H100-Q1.27", 2, "2.35");
-            cross(seller, buyer, "H100-Y28", 1, "1.85");
+            cross(seller, buyer, "H100-Q1.27", 2, "2.50");
+            cross(seller, buyer, "H100-Y28", 1, "2.50");
             cross(seller, buyer, SPREAD, 3, "0");
             String signature = seller.call("private/verify_block_trade", block("maker"))
                     .get("signature")
@@ -65,8 +65,8 @@ class LongListingsTest {
             assertThat(buyer.call("public/ticker", "'instrument_name': 'H100-31JUL29'")
                             .get("settlement_price")
                             .decimalValue())
-                    .as("an idle month settles on the slope: 2.60 exp(-0.175 x 1,013 / 365)")
-                    .isBetween(new BigDecimal("1.595"), new BigDecimal("1.605"));
+                    .as("an idle month settles at an index that has no trend")
+                    .isBetween(new BigDecimal("2.595"), new BigDecimal("2.605"));
         }
     }
 
@@ -79,7 +79,7 @@ class LongListingsTest {
     }
 
     private static String block(String role) {
-        return "'role': '%s', 'nonce': 'deal', 'trades': [{'instrument_name': '%s', 'direction': 'sell', 'price': 1.5, 'amount': 5}]"
+        return "'role': '%s', 'nonce': 'deal', 'trades': [{'instrument_name': '%s', 'direction': 'sell', 'price': 2.5, 'amount': 5}]"
                 .formatted(role, LAST_MONTH);
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.market.RulebookSlope;
 import org.calx.grid.cli.ContractCommands;
 import org.calx.grid.internal.api.ContractApi.AnswerTender;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
@@ -51,6 +52,7 @@ final class FirmDeal implements Actor {
     private final BigDecimal price;
     private final BigDecimal face;
     private final JsonNode contractId;
+    private final double agreedDecay;
     private OffsetDateTime stopped;
     private BigDecimal shownSecurity;
     private double indexAtDefault;
@@ -71,6 +73,7 @@ final class FirmDeal implements Actor {
         // After the lab's default the lender is paid as time passes, so its rent ends a day into the cancelled months.
         face = price.multiply(BigDecimal.valueOf(GPUS * 24 * (isRise ? 365 : 32)));
         BillHedge.enter(venue, lab, dealer);
+        agreedDecay = RulebookSlope.decayPpm(venue.fixings()) / 1e6;
         contractId = sign();
         sellRent();
     }
@@ -196,11 +199,12 @@ final class FirmDeal implements Actor {
                 .isCloseTo(price.doubleValue() * hours, within(TOLERANCE_PER_HOUR * hours));
     }
 
-    /** By the rulebook, rents fall at 17.5 % a year from the 62nd day on. */
-    private static double meanShare(LocalDate today, OffsetDateTime from, OffsetDateTime to) {
+    /** By the rulebook, the slope at signing applies from the 62nd day on. */
+    private double meanShare(LocalDate today, OffsetDateTime from, OffsetDateTime to) {
         return from.toLocalDate()
                 .datesUntil(to.toLocalDate())
-                .mapToDouble(day -> Math.exp(-0.175 * Math.max(0, day.toEpochDay() - today.toEpochDay() - 62) / 365))
+                .mapToDouble(
+                        day -> Math.exp(-agreedDecay * Math.max(0, day.toEpochDay() - today.toEpochDay() - 62) / 365))
                 .average()
                 .orElseThrow();
     }

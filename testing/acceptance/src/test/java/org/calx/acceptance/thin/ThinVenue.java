@@ -21,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.calx.acceptance.simulator.venue.Client;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
+import org.calx.acceptance.simulator.venue.market.RulebookSlope;
 import org.calx.api.internal.env.Waits;
 import tools.jackson.databind.JsonNode;
 
@@ -127,7 +128,7 @@ final class ThinVenue implements AutoCloseable {
 
     private void readFixing(LocalDate date) {
         compliance
-                .call("public/calx.get_index_history", "'index_name': 'H100', 'count': 5")
+                .call("public/calx.get_index_history", "'index_name': 'H100', 'count': 100")
                 .forEach(fixing -> fixings.put(
                         LocalDate.parse(fixing.get("date").asString()),
                         fixing.get("price").decimalValue()));
@@ -224,9 +225,7 @@ final class ThinVenue implements AutoCloseable {
 
     /** The month's mean fixing if the index follows the rulebook's slope. */
     BigDecimal expectedMean() {
-        long days = fixingDates.getFirst().withDayOfMonth(15).toEpochDay()
-                - fixings.lastKey().toEpochDay();
-        return meanAfterJump(Math.exp(-0.175 * Math.max(0, days - 62) / 365));
+        return meanAfterJump(RulebookSlope.share(fixings, YearMonth.from(fixingDates.getFirst())));
     }
 
     /** The month's mean fixing if all further fixings are this multiple of the last one. */

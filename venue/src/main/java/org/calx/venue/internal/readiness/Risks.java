@@ -14,6 +14,7 @@ import org.calx.app.config.ConfigFile;
 import org.calx.index.methodology.Methodology;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
+import org.calx.service.internal.curve.SlopeRule;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.keys.KeyFiles;
@@ -114,11 +115,17 @@ final class Risks {
     }
 
     private void checkPrices() {
-        if (!file.has("curve.ageing")) {
+        Optional<SlopeRule> slope = SlopeRule.read(file, "curve");
+        if (slope.isEmpty()) {
             edit(
                     "ageing",
                     "The curve is flat, so far months and GPUs as collateral are valued as if they did not age.",
-                    "curve.ageing { depreciation = 0.20, power-share = 0.125 }");
+                    "curve.slope = history");
+        } else if (slope.get().source() == SlopeRule.Source.AGEING) {
+            edit(
+                    "slope",
+                    "Far months assume a fall that their index may not make. The change moves their marks, so make it while nobody holds them.",
+                    "curve.slope = history");
         }
         if (file.yes("services.maker.enabled", false) && !file.has("services.maker.large-orders")) {
             edit(

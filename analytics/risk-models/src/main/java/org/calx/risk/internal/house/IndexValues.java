@@ -71,7 +71,7 @@ public final class IndexValues {
         return Math.round(meanMicros(future) * slopeFactor(future));
     }
 
-    /** A month's reference price over the next month's, which has no slope yet. A fixing does not change it. */
+    /** A month's reference price over the next month's, which has no slope yet. A fixing changes it little, and at most once a week. */
     private double slopeFactor(InstrumentView future) {
         return listings.live().stream()
                 .filter(month -> month.product == future.product

@@ -7,7 +7,7 @@ import org.calx.view.ProductView;
 
 /** Reads the venue's prices of GPU models. */
 public record Curves(ServiceRuntime runtime, Settings settings, GridClock clock) {
-    /** A model's curve now, with its stated slope. */
+    /** A model's curve now, with its present slope. */
     public ModelCurve of(String model) {
         return of(model, decayPpm(model));
     }
@@ -17,11 +17,11 @@ public record Curves(ServiceRuntime runtime, Settings settings, GridClock clock)
         return new ModelCurve(this, model, decayPpm);
     }
 
-    /** The model's stated yearly decay in millionths; 0 for none. */
+    /** The present yearly fall of a model's curve in millionths; negative for a rise. */
     public long decayPpm(String model) {
         return product(model)
-                .flatMap(product -> runtime.underlyings().yearlyDecay(product.spec))
-                .map(decay -> Math.round(decay * ModelCurve.PPM))
+                .flatMap(runtime.underlyings()::slope)
+                .map(slope -> Math.round(slope.yearlyDecay() * ModelCurve.PPM))
                 .orElse(0L);
     }
 

@@ -14,7 +14,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.ProductView;
 
 /**
- * The prices of payments that cannot be taken back: the index, aged by the stated slope. No quote or trade moves them, because
+ * The prices of payments that cannot be taken back: the index with a slope. No quote or trade moves them, because
  * accomplices can trade with each other at any price. A venue that has its own source of marks, and no slope, uses those marks.
  * All prices are micros per unit.
  */
@@ -24,7 +24,7 @@ public final class FinalPrices {
     private final Optional<Fixing> last;
     private final NavigableMap<YearMonth, InstrumentView> futures = new TreeMap<>();
 
-    /** Reads a product's present prices. */
+    /** Reads the prices that value a product's GPUs as collateral, which ages whatever the index has done. */
     public FinalPrices(ServiceRuntime runtime, ProductView product) {
         this(runtime, product, runtime.underlyings().yearlyDecay(product.spec));
     }

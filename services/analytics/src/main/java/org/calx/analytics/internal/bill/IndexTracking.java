@@ -28,7 +28,10 @@ public record IndexTracking(
         Optional<String> advice,
 
         @Field("With a warning: a listed product on the same model whose index has none.")
-        Optional<String> fittingProduct) {
+        Optional<String> fittingProduct,
+
+        @Field("The slope of later months and its evidence; absent for a curve that is always flat.")
+        Optional<SlopeEvidence> slope) {
     /** Ends every warning. */
     static final String ALTERNATIVE = " A firm contract fixes the rent itself: ask for one with calx tender post.";
 
@@ -60,6 +63,7 @@ public record IndexTracking(
                 own,
                 warning.map(Map.Entry::getKey),
                 warning.map(reason -> product + ": the index " + reason.getValue() + "." + ALTERNATIVE),
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -72,6 +76,13 @@ public record IndexTracking(
                 own,
                 warning,
                 advice.map(text -> text + " Or hedge with " + other + ", whose index fits."),
-                Optional.of(other));
+                Optional.of(other),
+                slope);
+    }
+
+    /** The same, with the slope of the product's curve. */
+    public IndexTracking with(SlopeEvidence evidence) {
+        return new IndexTracking(
+                product, tradeWeight, venue, own, warning, advice, fittingProduct, Optional.of(evidence));
     }
 }

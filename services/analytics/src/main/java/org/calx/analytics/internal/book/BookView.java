@@ -16,7 +16,6 @@ import org.calx.analytics.internal.bill.Planner.Futures;
 import org.calx.model.Currency;
 import org.calx.model.internal.CappedTerms;
 import org.calx.service.ServiceRuntime;
-import org.calx.service.internal.curve.Ageing;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
@@ -43,10 +42,7 @@ final class BookView {
         for (ProductView product : listings.products()) {
             if (runtime.underlyings().isLeased(product.spec) && !product.spec.isPerpetual()) {
                 Market.of(listings, product).ifPresent(market -> {
-                    runtime.underlyings()
-                            .yearlyDecay(product.spec)
-                            .map(Ageing::new)
-                            .ifPresent(market::extend);
+                    runtime.underlyings().slope(product).ifPresent(market::extend);
                     add(runtime, product, market);
                 });
             }

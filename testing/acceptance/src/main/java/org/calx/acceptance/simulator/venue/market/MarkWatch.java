@@ -5,12 +5,14 @@ import static org.calx.acceptance.simulator.venue.market.Fields.text;
 
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,9 +31,7 @@ final class MarkWatch implements Check {
     private static final double TICK = 0.01;
     private static final double MIN_JUMP = 1.9;
     private static final int JUMP_DAYS = 3;
-    private static final double YEARLY_DECAY = 0.175;
-    private static final int FLAT_DAYS = 62;
-    private static final int MIDDLE_DAY = 15;
+
     private static final DateTimeFormatter EXPIRY = new DateTimeFormatterBuilder()
             .parseCaseInsensitive()
             .appendPattern("dMMMyy")
@@ -56,7 +56,8 @@ final class MarkWatch implements Check {
 
     @Override
     public void daily() {
-        Map.Entry<LocalDate, BigDecimal> fixing = board.fixings().lastEntry();
+        NavigableMap<LocalDate, BigDecimal> fixings = board.fixings();
+        Map.Entry<LocalDate, BigDecimal> fixing = fixings.lastEntry();
         double index = fixing.getValue().doubleValue();
         BigDecimal listed = world.setup().price(board.model(), fixing.getKey());
         double factor = index / listed.doubleValue();
@@ -77,7 +78,7 @@ final class MarkWatch implements Check {
             JsonNode ticker = board.ticker(month);
             double mark = ticker.path("mark_price").asDouble(index);
             marks.add("%s %s by %s".formatted(month, mark, text(ticker, "mark_evidence/rule")));
-            double expected = index * agedShare(month, fixing.getKey());
+            double expected = index * RulebookSlope.share(fixings, monthOf(month));
             gaps.put(month, Math.abs(mark / expected - 1));
             // Daily limits let a mark follow only step by step.
             boolean isStale = is(ticker, "mark_evidence/rule", "index")
@@ -106,10 +107,7 @@ final class MarkWatch implements Check {
         lastIndex = index;
     }
 
-    /** The slope that the rulebook states for a new venue. */
-    private static double agedShare(String month, LocalDate fixed) {
-        LocalDate middle = LocalDate.parse(month.substring(month.lastIndexOf('-') + 1), EXPIRY)
-                .withDayOfMonth(MIDDLE_DAY);
-        return Math.exp(-YEARLY_DECAY * Math.max(0, middle.toEpochDay() - fixed.toEpochDay() - FLAT_DAYS) / 365);
+    private static YearMonth monthOf(String future) {
+        return YearMonth.from(LocalDate.parse(future.substring(future.lastIndexOf('-') + 1), EXPIRY));
     }
 }

@@ -7,19 +7,18 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.calx.acceptance.simulator.venue.market.RulebookSlope;
 import org.calx.grid.state.Lease;
 import org.calx.model.Fixing;
 
 /**
- * The price of coming hours for fees, damages and security: the last fixing, aged from two months ahead.
+ * The price of coming hours for fees, damages and security: the last fixing, with its slope from two months ahead.
  *
  * @param fixings the index by day
  * @param firstMicros the list price, which counts until the first fixing
  * @param nowS the time of the valuation
  */
 record Curve(NavigableMap<Integer, Fixing> fixings, long firstMicros, long nowS) {
-    /** The slope that {@code calx init} states. */
-    static final long DECAY_PPM = 175_000;
 
     private static final long PPM = 1_000_000;
     private static final int FLAT_DAYS = 62;
@@ -41,12 +40,22 @@ record Curve(NavigableMap<Integer, Fixing> fixings, long firstMicros, long nowS)
         return (indexMicros * sharePpm + PPM / 2) / PPM;
     }
 
+    private long presentDecayPpm() {
+        NavigableMap<LocalDate, Double> prices = new TreeMap<>();
+        fixings.forEach((day, fixing) -> prices.put(LocalDate.ofEpochDay(day), (double) fixing.priceMicros() / PPM));
+        return RulebookSlope.decayPpm(prices);
+    }
+
     long meanMicros(long fromS, long toS) {
+        return meanMicros(fromS, toS, presentDecayPpm());
+    }
+
+    private long meanMicros(long fromS, long toS, long decayPpm) {
         NavigableMap<Long, Long> months = new TreeMap<>();
         for (long atS = fromS;
                 atS < toS;
                 atS = monthOf(atS).plusMonths(1).atDay(1).toEpochDay() * Hours.DAY_S) {
-            months.put(atS, priceMicros(atS, DECAY_PPM));
+            months.put(atS, priceMicros(atS, decayPpm));
         }
         return Hours.weigh(months, fromS, toS, (startS, endS) -> endS - startS) / (toS - fromS);
     }
@@ -59,7 +68,7 @@ record Curve(NavigableMap<Integer, Fixing> fixings, long firstMicros, long nowS)
             long endS =
                     Math.min(toS, Objects.requireNonNullElse(first.agreedCurveMicros.higherKey(agreed.getKey()), toS));
             if (startS < endS) {
-                sum += (meanMicros(startS, endS) - agreed.getValue()) * (endS - startS);
+                sum += (meanMicros(startS, endS, first.agreedDecayPpm) - agreed.getValue()) * (endS - startS);
             }
         }
         return sum / Math.max(1, toS - fromS);
@@ -71,7 +80,7 @@ record Curve(NavigableMap<Integer, Fixing> fixings, long firstMicros, long nowS)
         Collection<Fixing> fixed = fixings.subMap((int) monthOf(timeS).atDay(1).toEpochDay(), lastDay + 1)
                 .values();
         if (fixed.isEmpty()) {
-            return priceMicros(timeS, DECAY_PPM);
+            return priceMicros(timeS, presentDecayPpm());
         }
         long openDays = Math.max(0, lastDay - fixings.lastKey());
         long sum = fixed.stream().mapToLong(Fixing::priceMicros).sum()
