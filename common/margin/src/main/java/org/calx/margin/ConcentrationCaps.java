@@ -4,7 +4,7 @@ import java.math.BigInteger;
 
 /**
  * What deposited collateral counts for where no kind may make up more than its share of an account's cover: the most that satisfies all caps
- * at once, as {@code docs/rulebook/clearing.md} defines it.
+ * at once, as {@code docs/reference/clearing.md} defines it.
  */
 public final class ConcentrationCaps {
     /** A whole in ten-thousandths. */

@@ -6,7 +6,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * The most that the orders of a quote group count for in a product, in each row of scanning risk: the group's limit of lots, at the worst loss of
- * any lot of them. {@code docs/rulebook/margin.md} has the proof.
+ * any lot of them. {@code docs/reference/margin.md} has the proof.
  */
 public final class QuoteCap {
     /** Orders of a group that one trade may fill. */

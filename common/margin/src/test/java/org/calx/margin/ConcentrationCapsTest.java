@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class ConcentrationCapsTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "rulebook", "clearing.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "clearing.md");
 
     /** Of the page's bills, euros and shares. */
     private static final int[] SHARES = {10_000, 4_000, 1_000};

@@ -19,7 +19,7 @@ import org.calx.model.Tier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The worked account of {@code docs/rulebook/margin.md}: what stands there is what the code gives. */
+/** The worked account of {@code docs/reference/margin.md}: what stands there is what the code gives. */
 class MarginSpecTest {
     private static final long USD = 1_000_000;
     private static final int UNITS = 730;
@@ -40,8 +40,8 @@ class MarginSpecTest {
 
     @BeforeEach
     void readSpec() throws IOException {
-        Path fromModule = Path.of("..", "..", "docs", "rulebook", "margin.md");
-        spec = Files.readString(Files.exists(fromModule) ? fromModule : Path.of("docs", "rulebook", "margin.md"));
+        Path fromModule = Path.of("..", "..", "docs", "reference", "margin.md");
+        spec = Files.readString(Files.exists(fromModule) ? fromModule : Path.of("docs", "reference", "margin.md"));
     }
 
     @Test

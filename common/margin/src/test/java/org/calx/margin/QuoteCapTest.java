@@ -16,7 +16,7 @@ class QuoteCapTest {
 
     private final Random random = Seeds.random();
 
-    /** The example of {@code docs/rulebook/margin.md}, in whole units: 200 series with 5 lots on each side, a limit of 50 lots. */
+    /** The example of {@code docs/reference/margin.md}, in whole units: 200 series with 5 lots on each side, a limit of 50 lots. */
     @Test
     void twoHundredSeriesNeedMarginForTheLimit() {
         long[] losses = ScenarioArray.ofFuture(219);

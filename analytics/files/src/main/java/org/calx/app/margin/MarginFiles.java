@@ -25,7 +25,7 @@ import org.calx.model.ShortOptionMethod;
 import org.calx.model.SpreadSide;
 import org.calx.model.Tier;
 
-/** Reads margin parameters and positions; {@code docs/rulebook/margin.md} has the names. */
+/** Reads margin parameters and positions; {@code docs/reference/margin.md} has the names. */
 public final class MarginFiles {
     private static final long NOT_GIVEN = -1;
 

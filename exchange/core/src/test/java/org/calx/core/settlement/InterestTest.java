@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class InterestTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "rulebook", "clearing.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "clearing.md");
 
     @Test
     void isWhatThePageSays() throws IOException {

@@ -15,9 +15,9 @@ import org.calx.lab.scenario.ScenarioRunner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The three defaults of {@code docs/rulebook/clearing.md}, carried out: {@code default.scenario} with other prices. */
+/** The three defaults of {@code docs/reference/clearing.md}, carried out: {@code default.scenario} with other prices. */
 class WorkedDefaultsTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "rulebook", "clearing.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "clearing.md");
     private static final Path SCENARIO = Path.of("src", "test", "resources", "golden", "default.scenario");
     private static final Pattern TOLD = Pattern.compile("(?:owed|left|credit=dora amount)=([0-9]+)\\.00");
 

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.calx.model.OptionType;
 
-/** One product's holdings netted by delivery month, by {@code docs/rulebook/margin.md}. It tries every strike as a final price. */
+/** One product's holdings netted by delivery month, by {@code docs/reference/margin.md}. It tries every strike as a final price. */
 final class ModelBook {
     static final long UNBOUNDED = Long.MAX_VALUE / 1_024;
     private static final long FAR_MICROS = 1_000_000_000;

@@ -14,7 +14,7 @@ import org.calx.model.JournalKind;
 import org.calx.model.MarketPhase;
 import org.calx.model.RejectReason;
 
-/** Interest on cash in dollars, by the definition of {@code docs/rulebook/clearing.md}. */
+/** Interest on cash in dollars, by the definition of {@code docs/reference/clearing.md}. */
 final class ModelInterest {
     private static final int HOUSE = -7;
     private static final int YEAR_DAYS = 360;

@@ -10,7 +10,7 @@ import org.calx.model.OptionType;
 import org.calx.model.PolicyKind;
 import org.calx.model.Side;
 
-/** What {@code docs/rulebook/margin.md} says an account must hold, counted from scratch. */
+/** What {@code docs/reference/margin.md} says an account must hold, counted from scratch. */
 final class ModelMargin {
     private static final int SPAN_SCENARIOS = 16;
 

@@ -21,7 +21,7 @@ import org.calx.model.PolicyKind;
 import org.calx.model.RejectReason;
 import org.calx.model.Tier;
 
-/** Sets of margin parameters as {@code docs/rulebook/margin.md} has them: what is refused, who must agree, from when on they hold. */
+/** Sets of margin parameters as {@code docs/reference/margin.md} has them: what is refused, who must agree, from when on they hold. */
 final class ModelParameters {
     private static final int MOST_SETS = 16;
     private static final int SCENARIOS = 16;

@@ -19,7 +19,7 @@ import org.calx.model.FundPart;
 import org.calx.model.JournalKind;
 import org.calx.model.RejectReason;
 
-/** Defaulters' positions that are sold to the best bidder, as {@code docs/rulebook/clearing.md} says it. All is settled in dollars. */
+/** Defaulters' positions that are sold to the best bidder, as {@code docs/reference/clearing.md} says it. All is settled in dollars. */
 final class ModelPortfolioAuctions {
     private static final Currency USD = Currency.USD;
 

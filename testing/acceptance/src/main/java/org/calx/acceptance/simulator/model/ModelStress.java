@@ -13,7 +13,7 @@ import org.calx.model.PriceStatus;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
-/** Stress margin by {@code docs/rulebook/margin.md}, counted from scratch. All is settled in dollars. */
+/** Stress margin by {@code docs/reference/margin.md}, counted from scratch. All is settled in dollars. */
 record ModelStress(ModelState state, ModelMargin margin) {
     long requiredMicros(int accountId) {
         ModelAccount account = state.accounts.get(accountId);
