@@ -73,7 +73,12 @@ class BenchmarkChangesTest {
                 .spec
                 .productId();
         done(operator.client().publishFixing(new Fixing(productId, TODAY, 1_000_000, 5, FixingStatus.FINAL)));
-        done(operator.client().setAllowance(1, VenueSender.DAYS.id(), Currency.MICROS, Currency.USD));
+        OperatorClient gateway = venue.connect(VenueSender.gateway(0).id(), null);
+        assertThat(gateway.outcome(
+                                gateway.client().setAllowance(1, VenueSender.DAYS.id(), Currency.MICROS, Currency.USD))
+                        .reason())
+                .isEqualTo(RejectReason.NONE);
+        operator = venue.connect(VenueSender.OPERATOR);
         venue.append("products.L40SUS = ${products.A100} { benchmark = L40S.US }");
         assertThat(apply()).isNotEmpty();
 
