@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "claims",
         description =
-                "List the claims on your GPUs and units, or on GPUs that you are about to finance or buy, by rank.")
+                "List the claims on your GPUs and units, or on GPUs that you are about to finance or buy, oldest first.")
 final class ClaimsCommand extends GridCall {
     @ArgGroup
     private Subject subject = new Subject();

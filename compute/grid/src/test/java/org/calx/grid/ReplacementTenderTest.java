@@ -18,7 +18,10 @@ import org.calx.grid.internal.api.ContractApi.PostTender;
 import org.calx.grid.internal.api.ContractApi.TenderId;
 import org.calx.grid.internal.api.ContractApi.TenderTerms;
 import org.calx.grid.internal.api.ContractApi.TenderView;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.state.Grid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -64,11 +67,10 @@ class ReplacementTenderTest extends ContractTestBase {
     }
 
     @Test
-    void aCheaperOfferLowersTheDamagesEvenIfItIsNotSigned() {
+    void aCheaperReplacementLowersTheDamages() {
         terminate(SELLER);
         ask(SELLER);
-        // The defaulter's own price earns it no refund.
-        answer(SELLER, tenderId, "2.50");
+        assertThatThrownBy(() -> answer(SELLER, tenderId, "2.50")).hasMessageContaining("cannot answer");
         assertThatThrownBy(() -> market.call(ALICE, "cancel_tender", new TenderId(tenderId), TenderView.class))
                 .hasMessageContaining("ends by itself");
         long offer = answer(RIVAL, tenderId, "3.20");
@@ -76,6 +78,7 @@ class ReplacementTenderTest extends ContractTestBase {
         passDays(3);
         assertThatThrownBy(() -> answer(RIVAL, tenderId, "3.60")).hasMessageContaining("are closed");
         BigDecimal before = gain(SELLER);
+        take(ALICE, offer);
         market.crashAfter(1);
         passDays(3);
 
@@ -96,22 +99,19 @@ class ReplacementTenderTest extends ContractTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.60, true, 13440", "3.60, false, 0", "5.00, true, 35088"})
-    void aDearerReplacementRaisesThemOnlyWithCompetitionAndUpToTheDeposit(
-            String price, boolean hasRival, String expected) {
+    @CsvSource({"3.60, 13440", "5.00, 35088"})
+    void aDearerReplacementRaisesThemUpToTheDeposit(String price, String expected) {
         terminate(SELLER);
         ask(ALICE);
         long best = answer(RIVAL, tenderId, price);
-        if (hasRival) {
-            answer(BOB, tenderId, "6.00");
-        }
+
         passDays(3);
         take(ALICE, best);
         assertThat(correction()).isEqualByComparingTo(expected);
     }
 
     @Test
-    void afterABuyersDefaultOtherBuyersBidAndAMoveOfTheIndexDoesNotCount() {
+    void afterABuyersDefaultOtherBuyersBidAndTheSignedPriceCounts() {
         terminate(ALICE);
         ask(ALICE);
         fix("1.60");
@@ -121,10 +121,10 @@ class ReplacementTenderTest extends ContractTestBase {
                 "answer_tender",
                 new AnswerTender(tenderId, Optional.of(new BigDecimal("1.80")), true),
                 TenderView.class);
-        assertThatThrownBy(this::relet).hasMessageContaining("has no 8 H100 free");
+
         passDays(3);
         take(SELLER, 1);
-        assertThat(correction()).isEqualByComparingTo("-26880");
+        assertThat(correction()).isEqualByComparingTo("-40320"); // 0.70 an hour instead of 1.00
         // 5,376 hours are prepaid. The other 129,024 need 30 % of 1.80, and the 0.20 above the curve.
         assertThat(market.held(BOB).doubleValue()).isCloseTo(5_376 * 1.80 + 129_024 * 0.74, within(0.01));
     }
@@ -140,7 +140,7 @@ class ReplacementTenderTest extends ContractTestBase {
     }
 
     @Test
-    void nodesThatNobodyBidsForAreOnOfferAgain() {
+    void aTenderWithoutBidsChangesNothing() {
         terminate(ALICE);
         ask(ALICE);
         market.crashAfter(1);
@@ -151,30 +151,51 @@ class ReplacementTenderTest extends ContractTestBase {
     }
 
     @Test
-    void theDefaulterUnderbidsTheInjuredPartysFriends() {
+    void theInjuredPartysFriendMustBeatEveryRivalAndAnUnsignedAnswerChangesNothing() {
         terminate(SELLER);
         ask(ALICE);
         long friend = answer(RIVAL, tenderId, "5.00");
-        answer(BOB, tenderId, "6.00");
-        answer(SELLER, tenderId, "3.50");
+        answer(BOB, tenderId, "3.30");
         passDays(3);
-        take(ALICE, friend);
 
+        assertThatThrownBy(() -> take(ALICE, friend)).hasMessageContaining("only its best answer");
+        passDays(3);
         assertThat(correction()).isZero();
+        assertThat(market.held(ALICE)).isZero();
     }
 
     @Test
-    void aRefundComesFromTheDepositOfAPartyThatLetsNothingMoreBeHeld() {
-        terminate(SELLER);
-        market.allow(ALICE, 0);
-        passDays(2);
+    void aProviderThatStopsAfterAFallGetsNothingEvenFromASignedReplacement() {
+        fix("2.50");
+        sign(24, ContractPricing.FIXED, "2.50");
+        passUntil(START_S);
+        fix("1.50");
+        cluster.set("n1", NodeState.FAILED);
+        passUntil(() -> contract().defaulter().isPresent());
+        market.cluster(RIVAL, 1, "2.50", 0);
         ask(SELLER);
-        answer(RIVAL, tenderId, "3.30");
-        BigDecimal before = gain(SELLER);
-        passDays(6);
+        long offer = answer(RIVAL, tenderId, "1.50");
+        passDays(3);
+        take(ALICE, offer);
 
-        assertThat(gain(SELLER).subtract(before)).isEqualByComparingTo("26880");
-        assertThat(market.held(ALICE)).isZero();
+        assertThat(correction()).isZero();
+        assertThat(gain(SELLER)).as("it has paid credits").isNegative();
+    }
+
+    /** The old terms pay 134,400, less 2 % of 336,000. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 127680"})
+    void aBuyerThatStopsAfterARiseGetsItsGainOnlyUnderTheOldTerms(boolean isGainForCreditors, String expected) {
+        fix("2.50");
+        sign(24, ContractPricing.FIXED, "2.50");
+        Grid grid = ((GridService) market.grid.service).grid;
+        grid.transact(() -> grid.changed(grid.contracts.get(contractId)).isGainForCreditors = isGainForCreditors);
+        fix("3.50");
+        market.allow(ALICE, 0);
+        passUntil(() -> contract().defaulter().isPresent());
+
+        assertThat(contract().defaulter()).isPresent();
+        assertThat(contract().damages()).isEqualByComparingTo(expected);
     }
 
     @Test

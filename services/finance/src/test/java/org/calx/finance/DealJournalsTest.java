@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.internal.fx.FxQuote;
+import org.calx.finance.internal.holdings.FundOrder;
 import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
@@ -69,7 +70,11 @@ class DealJournalsTest extends VenueTestBase {
             venue.work();
         }
 
-        assertThat(lines(LOAN)).containsExactly("opening: 60000.00 cash 2 > undrawn 2");
+        assertThat(lines(LOAN)).containsExactly("opening: 40000.00 owed 1 > owed 2, 60000.00 cash 2 > undrawn 2");
+        assertThat(venue.list(INVESTOR, "get_fund_orders", FundOrder.class))
+                .extracting(FundOrder::id)
+                .containsExactly(1L);
+        assertThat(venue.list(LENDER, "get_fund_orders", FundOrder.class)).isEmpty();
         assertThat(lines(new DealId("fund_order", 1))).containsExactly("opening: 700.00 cash 3 > price 3");
         assertThat(lines(new DealId("currency_quote", 1)))
                 .containsExactly("opening: 300.00 cash 4 > offered 4", "currency_exchange: 300.00 offered 4 > cash 3");
@@ -95,6 +100,21 @@ class DealJournalsTest extends VenueTestBase {
         audit();
         venue.act(BORROWER, "draw", "'id': 1, 'amount': 100");
         assertThat(venue.gain(BORROWER)).isEqualByComparingTo("100");
+    }
+
+    @Test
+    void theAuditFindsADebtThatChangesWithoutAnEntry() {
+        venue.enrol(1);
+        venue.lend("");
+        transact(books -> books.get(Facility.class, 1).term.outstanding--);
+
+        assertThat(venue.finance.runtime.recovery().auditAll())
+                .singleElement()
+                .asString()
+                .contains("loan 1", "the debt principal");
+
+        transact(books -> books.get(Facility.class, 1).term.outstanding++);
+        audit();
     }
 
     private void changeUndrawn(long micros) {

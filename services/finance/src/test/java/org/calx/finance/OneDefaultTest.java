@@ -27,6 +27,8 @@ import org.calx.model.Side;
 import org.calx.testkit.venue.ClockedVenue;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** A provider has two nodes, and lets one for 24 months at 2.50. That is 350,880, with a deposit of 105,264 and 134,400 unpaid GPU-hours. */
@@ -70,12 +72,16 @@ class OneDefaultTest extends VenueTestBase {
     }
 
     private void sellRent(long face) {
+        sellRent(INVESTOR, face);
+    }
+
+    private void sellRent(int investor, long face) {
         long id = venue.act(
                 BORROWER,
                 "offer_lease_receivable",
                 "'terms': {'lease': %s, 'face': %d}, 'price': %2$d"
                         .formatted(venue.grid(BORROWER, "get_lease_statement", "{'lease_id': 1}"), face));
-        venue.act(INVESTOR, "buy_lease_receivable", "'id': " + id);
+        venue.act(investor, "buy_lease_receivable", "'id': " + id);
     }
 
     private void declare(int account, boolean finish) {
@@ -111,7 +117,7 @@ class OneDefaultTest extends VenueTestBase {
                 .allMatch(creditor -> seenBy(creditor).stage() == DefaultStage.OCCURRED);
 
         declare(BORROWER, false);
-        assertThat(venue.gain(INVESTOR)).as("134,400 of 300,000").isEqualByComparingTo("-165600");
+        assertThat(venue.gain(INVESTOR)).as("the lab pays no gain").isEqualByComparingTo("-300000");
         assertThat(seenBy(LENDER).claims().getFirst().unpaid())
                 .as("219,000 less 70,000 and the deposit")
                 .isEqualByComparingTo("43736");
@@ -140,8 +146,18 @@ class OneDefaultTest extends VenueTestBase {
         assertThat(venue.cash(INVESTOR).subtract(investorsCash).doubleValue())
                 .as("four days at 480, under the new owner")
                 .isCloseTo(1_920, within(250.0));
-        assertThat(contract().at("/months/1/price").decimalValue()).isEqualByComparingTo("1.50");
+        assertThat(contract().at("/months/1/price").decimalValue()).isEqualByComparingTo("2.50");
         assertThat(contract().at("/months/1").has("lease_id")).isTrue();
+    }
+
+    @Test
+    void afterARiseTheMachinesRunOnAtTheIndexAndTheBuyerMayLeave() {
+        fix(350);
+        declare(BORROWER, false);
+        days(1);
+
+        assertThat(contract().get("damages").decimalValue()).isGreaterThanOrEqualTo(BigDecimal.valueOf(134_400));
+        assertThat(contract().at("/months/1/price").decimalValue()).isEqualByComparingTo("3.50");
         venue.grid(CUSTOMER, "terminate_contract", "{'contract_id': 1}");
         assertThat(venue.grid(CUSTOMER, "get_lease", "{'lease_id': 2}")
                         .get("state")
@@ -171,13 +187,68 @@ class OneDefaultTest extends VenueTestBase {
     }
 
     @Test
-    void aDefaultedBuyerIsPaidTheRiseLessTheCostOfReplacingIt() {
+    void aDefaultedBuyerWithoutCreditorsGetsNoGain() {
         fix(350);
         declare(CUSTOMER, false);
-        assertThat(venue.gain(CUSTOMER))
-                .as("134,400, less 2 % of 336,000 and the first month's 14,880")
-                .isEqualByComparingTo("112800");
+        assertThat(venue.gain(CUSTOMER)).as("the first month is held").isEqualByComparingTo("-14880");
         assertThat(seenBy(BORROWER).stage()).isEqualTo(DefaultStage.ENDED);
+    }
+
+    /** The curve shows 134,400, and 2 % of the cancelled rent are 6,720. The futures lose 730 a lot, of which cash and deposit pay 103,600. */
+    @ParameterizedTest
+    @CsvSource({"300, 3.00, 60480", "300, 2.50, 0", "200, 3.50, 42400"})
+    void creditorsGetTheGainThatASignedReplacementConfirmsAndThatTheyLack(int lots, String price, long gain) {
+        venue.order(MAKER, FEBRUARY, Side.BUY, 250, lots);
+        venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, lots);
+        venue.drain(CUSTOMER, 70_000);
+        fix(350);
+        declare(CUSTOMER, false);
+        assertThat(contract().get("damages").decimalValue()).isZero();
+
+        venue.allowGrid(INVESTOR);
+        venue.grid(INVESTOR, "answer_tender", "{'tender_id': 2, 'buys': true, 'price': %s}".formatted(price));
+        days(3);
+        venue.cluster.tick();
+
+        venue.grid(BORROWER, "accept_answer", "{'tender_id': 2, 'answer_id': 1}");
+        minutes(2);
+
+        assertThat(contract().at("/replacement/correction").decimalValue())
+                .isEqualByComparingTo(BigDecimal.valueOf(-gain));
+    }
+
+    @Test
+    void aContractThatCountsAsMarginPaysOnlyTheDebtToTheClearingHouse() {
+        venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
+        venue.order(MAKER, FEBRUARY, Side.BUY, 250, 200);
+        venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, 200);
+        venue.drain(CUSTOMER, 70_000);
+        fix(350);
+        declare(CUSTOMER, false);
+
+        assertThat(contract().get("damages").decimalValue())
+                .as("146,000, less 70,000 and the deposit of 33,600")
+                .isEqualByComparingTo("42400");
+        assertThat(venue.mirror.accounts().get(CUSTOMER).equityMicros(Currency.USD))
+                .isZero();
+    }
+
+    @Test
+    void aBuyerThatHasBoughtItsOwnRentIsBilledAllItsDamages() {
+        sellRent(CUSTOMER, 100_000);
+        fix(150);
+        declare(CUSTOMER, false);
+
+        assertThat(contract().get("damages").decimalValue()).isEqualByComparingTo("134400");
+        assertThat(venue.grid(CUSTOMER, "get_fleet", "{}").get("earned").decimalValue())
+                .isEqualByComparingTo("100000");
+        assertThat(venue.grid(BORROWER, "get_fleet", "{}").get("earned").decimalValue())
+                .isEqualByComparingTo("34400");
+        long billedMicros = venue.grid.runtime.transact(sql -> sql.number("SELECT SUM(micros) FROM charge"));
+        assertThat(billedMicros).isEqualTo(134_400 * Currency.MICROS);
+        assertThat(venue.gain(CUSTOMER))
+                .as("the price, the rest of the damages, and the first month")
+                .isEqualByComparingTo("-149280");
     }
 
     @Test

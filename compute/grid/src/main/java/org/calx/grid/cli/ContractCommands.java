@@ -194,7 +194,7 @@ public final class ContractCommands {
     /** Asks, and posts a replacement tender for a terminated contract. */
     public void testDamages(long contractId) {
         terminal.confirm(
-                "The best answer to a replacement tender can lower or raise the damages. It cannot be cancelled.",
+                "If the injured party signs the best answer, its price sets the damages. The tender cannot be cancelled.",
                 "Post it?");
         show(call("test_damages", contractId));
     }

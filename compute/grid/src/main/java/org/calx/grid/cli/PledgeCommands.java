@@ -5,6 +5,7 @@ import static org.calx.grid.cli.Terminal.text;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -129,8 +130,11 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
         return claims.isEmpty()
                 ? "No claims."
                 : table(
-                        "RANK,CLAIM,STATE,HOLDER,TITLES,AMOUNT,UNTIL",
-                        claims,
+                        "RANK,CLAIM,STATE,HOLDER,TITLES,AMOUNT,UNTIL,SINCE,INDEX",
+                        claims.stream()
+                                .sorted(Comparator.comparingLong(
+                                        each -> each.path("since_s").asLong(0)))
+                                .toList(),
                         each -> List.of(
                                 each.get("rank").asInt(),
                                 name(each),
@@ -140,7 +144,9 @@ public record PledgeCommands(Rpc rpc, Terminal terminal) {
                                         : each.optional("holder").map(JsonNode::asInt),
                                 each.get("title_ids").size(),
                                 each.optional("amount").map(JsonNode::decimalValue),
-                                each.optional("end_s").map(end -> Terminal.time(end.asLong()))));
+                                each.optional("end_s").map(end -> Terminal.time(end.asLong())),
+                                each.optional("since_s").map(since -> Terminal.time(since.asLong())),
+                                each.optional("index").map(JsonNode::asString)));
     }
 
     private static String name(JsonNode claim) {

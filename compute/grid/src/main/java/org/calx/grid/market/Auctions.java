@@ -18,6 +18,7 @@ import org.calx.grid.api.Selling.CreateAuction;
 import org.calx.grid.api.Selling.PlaceBid;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Packing;
+import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -101,7 +102,12 @@ public final class Auctions {
                                 grid.maySell(cluster.accountId)
                                         ? "the cluster does not have that many whole nodes free for that time"
                                         : "your account is restricted or owes a refund, and cannot sell"));
-        List<Placement> placements = rooms.stream()
+        List<Packing.Room> lettable = matcher.pledged.lettable(
+                rooms, one, Integer.MAX_VALUE, Amounts.micros("reserve_price", request.reservePrice()));
+        if (lettable.size() < request.nodes()) {
+            throw PledgedHours.rejection();
+        }
+        List<Placement> placements = lettable.stream()
                 .limit(request.nodes())
                 .map(room -> Placement.on(room.node(), room.units(), one.fromS(), one.toS()))
                 .toList();

@@ -44,12 +44,20 @@ record ContractCloseOuts(
                 contracts.terminate(contract, ContractSide.BUYER, "the venue has declared the buyer's default");
             } else if (contract.cureDueS != 0) {
                 contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
+            } else if (keepsPrice(contract, value)) {
+                // The buyer has no loss to secure, so the deposit goes to the creditors.
+                transactions.changed(contract).provider.depositPercent = 0;
             } else if (value.isPriced()) {
                 runOn(transactions.changed(contract), value);
             }
             contracts.retry(contract, accountId);
         }
         return true;
+    }
+
+    /** A price above the curve reaches the provider's creditors as rent, hour by delivered hour. */
+    private boolean keepsPrice(FirmContract contract, ContractValue value) {
+        return value.riseMicros(Month::isUnpaid) < 0 && damages.maxGainMicros(contract, ContractSide.PROVIDER) == 0;
     }
 
     /** At the index the unpaid months are worth nothing to either side, so they need no security and the buyer may leave. */
@@ -80,8 +88,8 @@ record ContractCloseOuts(
         contract.reason =
                 "closed out in the provider's default, for %s to the %s; the machines run on at the index until the buyer terminates"
                         .formatted(
-                                Amounts.decimal(Math.abs(riseMicros)),
+                                Amounts.decimal(Math.max(riseMicros, gainMicros)),
                                 riseMicros > 0 ? "buyer" : "provider's creditors");
-        contractNotices.both(contract, "runs_on", Math.abs(riseMicros), 0);
+        contractNotices.both(contract, "runs_on", Math.max(riseMicros, gainMicros), 0);
     }
 }

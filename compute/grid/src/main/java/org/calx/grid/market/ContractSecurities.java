@@ -91,23 +91,22 @@ record ContractSecurities(
         }
     }
 
-    /** Whether cash stays held because a tender can still change the damages. */
+    /** Whether the contract stays open because a replacement can still change what its default costs. */
     boolean awaitsCorrection(FirmContract contract) {
-        return keptMicros(contract, ContractSide.BUYER) + keptMicros(contract, ContractSide.PROVIDER) > 0;
+        return contract.hasUntestedGain(clock.nowS())
+                || contract.defaulter != null && keptMicros(contract, contract.defaulter) > 0;
     }
 
-    /** The held cash that a correction could take. Nobody is called for it, and a declared default does not wait for it. */
+    /** The defaulter's cash that a dearer replacement could take. It causes no call, and a declared default does not wait for it. */
     private long keptMicros(FirmContract contract, ContractSide side) {
         DamagesTest test = contract.damagesTest;
         if (test == null
-                || !contract.isTendered()
+                || side != contract.defaulter
                 || !test.isPending(clock.nowS(), contract.months.getLast().startS)
-                || customers.account(contract.accountId).closeOut != null
-                || customers.account(contract.provider.accountId).closeOut != null) {
+                || customers.account(contract.party(side).accountId).closeOut != null) {
             return 0;
         }
-        return Math.clamp(
-                side == contract.defaulter ? test.depositMicros : test.lossMicros, 0, contract.party(side).heldMicros);
+        return Math.min(test.depositMicros, contract.party(side).heldMicros);
     }
 
     /** Gives notice of a call, and asks for half as much, so that it takes what cash there is, such as rent that comes in. */

@@ -53,11 +53,13 @@ record ConversionNodes(Grid grid, Matcher matcher) {
             throw GridErrors.NO_CAPACITY.because("for basis quote " + quote.id
                     + ", the provider cannot sell at present, since it is restricted or owes money");
         }
+        long priceMicros = conversion.indexMicros + conversion.basisMicros;
         Match found = joined(conversion, want, future)
-                .flatMap(period -> matcher.cheapest(period, serves))
-                .or(() -> matcher.cheapest(want, serves))
+                .flatMap(period -> matcher.cheapestAt(period, priceMicros, serves))
+                .or(() -> matcher.cheapestAt(want, priceMicros, serves))
                 .or(() -> laterStarts(want.fromS(), serves)
-                        .flatMap(startS -> matcher.cheapest(want.during(startS, startS + lengthS), serves).stream())
+                        .flatMap(startS ->
+                                matcher.cheapestAt(want.during(startS, startS + lengthS), priceMicros, serves).stream())
                         .findFirst())
                 .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
                         "for basis quote %d, the provider has no %d %s free on one interconnect from %s to %s that the buyer may use"

@@ -101,6 +101,7 @@ record Extensions(
         long renewalMicros = lease.renewal != null ? lease.renewal.priceMicros : renewals.priceMicros(lease);
         Match added = matcher.extension(
                 lease, placements, request.endS(), Optional.of(renewalMicros).filter(_ -> isRenewal));
+        matcher.pledged.requireLettable(added);
         long priceMicros = added.priceMicros();
         if (request.maxPrice()
                 .filter(max -> Amounts.micros("max_price", max) < priceMicros)

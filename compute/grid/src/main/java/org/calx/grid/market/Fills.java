@@ -12,6 +12,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Packing;
+import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.matching.Want;
@@ -105,7 +106,8 @@ final class Fills implements OrderBook.Machines {
 
     /** An automatic offer's share of its cluster's free nodes, of which a running offer has the first. */
     List<Placement> share(Order offer, GradeClass grade) {
-        Slices slices = Slices.of(free(offer.clusterId, grade), window, cheaperNodes.get(offer.clusterId));
+        Slices slices =
+                Slices.of(free(offer.clusterId, grade, offer.priceMicros), window, cheaperNodes.get(offer.clusterId));
         return offer.partOf == 0 ? slices.rest() : slices.taken();
     }
 
@@ -154,9 +156,28 @@ final class Fills implements OrderBook.Machines {
                 .orElse(Packing.Effect.DISPLACES);
     }
 
-    /** What a cluster has free throughout the window, in this grade or better. */
-    List<Placement> free(long clusterId, GradeClass grade) {
-        return Slices.free(rooms(clusterId, grade), window.startS(), window.endS());
+    /** What a cluster can let at a price throughout the window, in this grade or better. */
+    List<Placement> free(long clusterId, GradeClass grade, long priceMicros) {
+        List<Packing.Room> rooms =
+                matcher.pledged.lettable(rooms(clusterId, grade), node(grade), Integer.MAX_VALUE, priceMicros);
+        return Slices.free(rooms, window.startS(), window.endS());
+    }
+
+    /**
+     * Returns the nodes that a cluster has for a new offer.
+     *
+     * @throws org.calx.service.method.ApiException if they are too few
+     */
+    List<Placement> requireFree(Cluster cluster, Order offer) {
+        List<Placement> all = cluster.pools.containsKey(window.model())
+                ? free(cluster.id, GradeClass.C, PledgedHours.ANY_PRICE)
+                : List.of();
+        NewOrders.requireNodes(offer, all, "the free part of cluster " + cluster.id);
+        List<Placement> lettable = free(cluster.id, GradeClass.C, offer.priceMicros);
+        if (Slices.nodes(lettable, window) < offer.nodes) {
+            throw PledgedHours.rejection();
+        }
+        return lettable;
     }
 
     private List<Packing.Room> rooms(long clusterId, GradeClass grade) {
@@ -229,7 +250,7 @@ final class Fills implements OrderBook.Machines {
     /** The offer's nodes, those that the buyer can have first, and of these the ones without workloads. */
     private List<Placement> placements(GradeClass grade, Order offer) {
         return offer.leaseId == 0
-                ? free(offer.clusterId, grade)
+                ? free(offer.clusterId, grade, offer.priceMicros)
                 : nodes(offer).stream()
                         .sorted(Comparator.comparing((Placement placement) -> !suits(placement, grade))
                                 .thenComparing(placement -> placement.node.bookings.stream()

@@ -55,7 +55,7 @@ public final class FirmContracts {
         damages = new ContractDamages(grid, escrow, bills);
         notices = new ContractNotices(grid.settings, grid.notifier);
         deadlines = new ContractDeadlines(grid, grid.clock, grid.runtime, grid.customers);
-        hedges = new ContractHedges(grid.runtime, grid.settings, grid.contractValues, grid.contracts);
+        hedges = new ContractHedges(grid.runtime, grid.contractValues, grid.contracts);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
         contractCloseOuts = new ContractCloseOuts(
                 grid,
@@ -176,6 +176,9 @@ public final class FirmContracts {
             return;
         }
         ContractValue value = grid.contractValues.of(contract);
+        if (contract.productId == 0 && value.hasCurve()) {
+            grid.changed(contract).productId = grid.curves.productId(contract.model);
+        }
         if (contract.basisMicros == null && value.hasCurve()) {
             grid.changed(contract).basisMicros = value.basisMicros().orElseThrow();
         }
@@ -261,11 +264,10 @@ public final class FirmContracts {
         long beforeMicros = contract.damagesMicros;
         long riseMicros = value.riseMicros(Month::isUnpaid);
         long lossMicros = value.isPriced() ? (isBuyer ? -riseMicros : riseMicros) : value.depositMicros(defaulter);
-        // The values in a declared default are final, since other creditors are paid by them.
-        boolean isFinal = contract.runOnS != 0 || grid.account(contract.party(defaulter).accountId).closeOut != null;
-        if (contract.isTwoWay && value.isPriced() && contract.defaulter == null && !isFinal) {
-            contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, value.depositMicros(defaulter));
-        }
+        // Damages in a declared default are final, since other creditors are paid by them.
+        boolean isDeclared = grid.account(contract.party(defaulter).accountId).closeOut != null;
+        boolean isFinal = contract.runOnS != 0 || isDeclared && (lossMicros >= 0 || !contract.isGainForCreditors);
+        long depositMicros = isDeclared ? 0 : value.depositMicros(defaulter);
 
         long cancelledMicros = value.rentMicros(Month::isUnpaid);
         contract.addRecourse(isBuyer ? 0 : cancelledMicros);
@@ -277,6 +279,9 @@ public final class FirmContracts {
             }
         }
         long gainMicros = damages.closeOut(contract, defaulter, lossMicros, cancelledMicros);
+        if (contract.isTwoWay && value.isPriced() && contract.defaulter == null && !isFinal) {
+            contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, depositMicros, gainMicros);
+        }
         if (nextUnpaid(contract).isPresent()) {
             leases.free(grid.leases.get(contract.id));
         }

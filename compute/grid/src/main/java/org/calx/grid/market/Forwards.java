@@ -13,6 +13,7 @@ import org.calx.api.event.ExchangeEvent;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.market.Reservations.Sale;
@@ -204,8 +205,9 @@ public final class Forwards {
     /** @return whether the seller has the machines */
     private boolean book(ExchangeEvent.DeliveryChanged delivery) {
         var underlying = grid.runtime.underlyings().of(forward(delivery).product.spec);
-        Optional<Match> found = matcher.cheapest(
+        Optional<Match> found = matcher.cheapestAt(
                 want(forward(delivery), delivery.gpus()).with(Purpose.hoursOf(delivery.buyerAccountId())),
+                PledgedHours.ANY_PRICE,
                 cluster -> cluster.accountId == delivery.sellerAccountId()
                         && grid.providers.mayDeliver(cluster, delivery.buyerAccountId())
                         && underlying.covers(cluster.region));

@@ -23,7 +23,6 @@ import org.calx.grid.money.BookTrades;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
-import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -198,10 +197,7 @@ public final class LeaseBook {
         grid.providers.requireAdmitted(cluster);
         Order offer = newOrders.order(
                 seller, OrderSide.SELL, request.requestId(), request.model().orElseThrow(), request.terms());
-        List<Placement> free = cluster.pools.containsKey(offer.window.model())
-                ? fills(offer.window).free(cluster.id, GradeClass.C)
-                : List.of();
-        NewOrders.requireNodes(offer, free, "the free part of cluster " + cluster.id);
+        List<Placement> free = fills(offer.window).requireFree(cluster, offer);
         offer.leaseId = leases.setAside(
                         Slices.match(
                                 offer.window.model(),

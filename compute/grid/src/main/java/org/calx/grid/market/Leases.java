@@ -107,6 +107,10 @@ public final class Leases implements Hours {
         String key = key(origin, requestId);
         return grid.leases.ofRequest(buyer, key).orElseGet(() -> {
             Match match = best.get();
+            if (origin == Lease.Origin.JOB && match.offer() == null) {
+                // A workload may name its node, and so pass the matcher by.
+                matcher.pledged.requireLettable(match);
+            }
             checkLimits(buyer, match.heldMicros());
             Lease lease = match.lease(buyer, origin, key);
             if (match.resold() != null) {

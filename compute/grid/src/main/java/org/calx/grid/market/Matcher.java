@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Packing;
+import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.RunningOffers;
 import org.calx.grid.internal.matching.Slices;
@@ -52,6 +54,7 @@ public final class Matcher {
     private final Pricing pricing;
     private final Carbon carbon;
     final RunningOffers running;
+    final PledgedHours pledged;
 
     private boolean isDelivering;
     private StandingOffers standing;
@@ -74,6 +77,7 @@ public final class Matcher {
         this.grid = grid;
         this.pricing = pricing;
         this.carbon = carbon;
+        pledged = new PledgedHours(grid.clock, grid.accounts, grid.nodes, grid.contractValues);
         running = new RunningOffers(grid, grid.clock, grid.clusters);
     }
 
@@ -151,7 +155,7 @@ public final class Matcher {
     }
 
     Optional<Match> best(Want want, Sources sources, Predicate<Cluster> admits) {
-        Optional<Match> direct = cheapest(want, admits, true);
+        Optional<Match> direct = cheapest(want, admits, true, Ask::priceMicros);
         if (direct.isEmpty() && want.tier() == Tier.SPOT && want.toS() - want.fromS() > MIN_SPOT_S) {
             return cheapest(want.during(want.fromS(), want.fromS() + MIN_SPOT_S), admits)
                     .filter(brief -> brief.placements().stream()
@@ -191,10 +195,16 @@ public final class Matcher {
 
     /** Of some clusters that have the machines, the best for running workloads; then the cheapest, and the one that joined first. */
     Optional<Match> cheapest(Want want, Predicate<Cluster> eligible) {
-        return cheapest(want, eligible, false);
+        return cheapest(want, eligible, false, Ask::priceMicros);
     }
 
-    private Optional<Match> cheapest(Want want, Predicate<Cluster> eligible, boolean seesOffers) {
+    /** The same for hours whose net price is agreed apart from the cluster's list. */
+    Optional<Match> cheapestAt(Want want, long priceMicros, Predicate<Cluster> eligible) {
+        return cheapest(want, eligible, false, _ -> priceMicros);
+    }
+
+    private Optional<Match> cheapest(
+            Want want, Predicate<Cluster> eligible, boolean seesOffers, Function<Ask, Long> rent) {
         List<Ask> asks = grid.clusters.open().stream()
                 .filter(cluster -> sells(cluster, want.model()) && want.accepts(cluster) && eligible.test(cluster))
                 .map(cluster -> ask(cluster, want, seesOffers))
@@ -212,7 +222,7 @@ public final class Matcher {
             Long homeMicros = paidMicros.get(ask.cluster().id);
             boolean mayJoin = homeMicros != null && (isAsCheap || ask.priceMicros() <= homeMicros);
             boolean maySpare = best == null || bestEffect == Packing.Effect.DISPLACES && (isAsCheap || isShort);
-            Match match = mayJoin || maySpare ? pack(ask, want).orElse(null) : null;
+            Match match = mayJoin || maySpare ? pack(ask, want, rent.apply(ask)).orElse(null) : null;
             Packing.Effect effect = match == null ? null : Packing.effect(match, grid.clock, grid.contracts);
             if (effect == Packing.Effect.JOINS) {
                 return Optional.of(match);
@@ -225,8 +235,9 @@ public final class Matcher {
         return Optional.ofNullable(best);
     }
 
-    private Optional<Match> pack(Ask ask, Want want) {
-        return Packing.pack(ask.cluster(), want, rooms(ask.cluster(), want))
+    private Optional<Match> pack(Ask ask, Want want, long rentMicros) {
+        List<Packing.Room> rooms = pledged.lettable(rooms(ask.cluster(), want), want, want.units(), rentMicros);
+        return Packing.pack(ask.cluster(), want, rooms)
                 .map(placements -> new Match(want, ask.cluster(), placements, ask.priceMicros(), null, ask.offer()))
                 .filter(found -> want.tier() != Tier.GUARANTEED
                         || hasBond(ask.cluster().accountId, coverMicros(found.totalMicros())));

@@ -103,6 +103,7 @@ record Places(Grid grid, Matcher matcher) {
     private boolean fits(Placement placement, Node node) {
         return node.spec.model().equals(placement.node.spec.model())
                 && node.payee() == placement.payee
+                && matcher.pledged.mayMove(placement, node)
                 && node.isSellable(placement.lease.grade, grid.clock)
                 && node.isOffered(placement.fromS, placement.toS)
                 && node.share().covers(placement.node.share())

@@ -170,7 +170,7 @@ public final class Repairs {
                                 : Packing.rooms(old.node.cluster, want, 0, false, grid.clock, grid.contracts).stream()
                                         .filter(room -> room.units() >= old.units)
                                         .map(Packing.Room::node))
-                .filter(node -> !own.contains(node) && !taken.contains(node))
+                .filter(node -> !own.contains(node) && !taken.contains(node) && matcher.pledged.mayMove(old, node))
                 .findFirst();
     }
 

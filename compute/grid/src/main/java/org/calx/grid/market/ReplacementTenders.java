@@ -3,7 +3,7 @@ package org.calx.grid.market;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
@@ -13,19 +13,18 @@ import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
-import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.internal.state.Tender;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 
 /**
  * Tests the damages of a terminated contract by a tender for its remaining months, which belongs to the injured party.
  *
- * <p>Either party could have a friend answer. So a price lowers the damages only if the injured party can sign it with the difference
- * secured. It raises them only if it is signed and has had competition, and by no more than the defaulter's deposit. The defaulter
- * may answer too, which can prevent a rise and never brings a refund.
+ * <p>The replacement that the injured party signs sets the damages, up to the defaulter's deposit above the curve. Only the best
+ * answer can be signed, so a friend of the injured party must beat every rival. A friend of the defaulter needs the injured party's
+ * signature.
  */
 record ReplacementTenders(Grid grid, Tenders tenders) {
-    private static final int MIN_RIVALS = 2;
 
     /**
      * Posts the tender. A repeat changes nothing.
@@ -57,7 +56,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 signed.grade(),
                 signed.region());
         grid.changed(contract).damagesTest.tenderId = grid.tenders.add(tender).id;
-        tenders.setAside(tender, contract);
+        holdEstate(tender, contract);
         new ContractNotices(grid.settings, grid.notifier).both(contract, "damages_tested", 0, tender.expiresS);
     }
 
@@ -76,7 +75,9 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         if (grid.nowS() >= lastS) {
             return Optional.of("the damages have been final since " + Instant.ofEpochSecond(lastS));
         }
-        return grid.mayTrade(contract.accountId) && grid.mayTrade(contract.provider.accountId)
+        int injuredId = contract.defaulter == ContractSide.BUYER ? contract.provider.accountId : contract.accountId;
+        return grid.mayTrade(injuredId)
+                        && (grid.isActive(defaulter(contract).accountId) || defaulter(contract).closeOut != null)
                 ? Optional.empty()
                 : Optional.of("a party's account is restricted or closed, so it could not settle a correction");
     }
@@ -88,6 +89,27 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 .toList();
     }
 
+    /** Whether the venue posts the tender itself, for the creditors in a declared default. */
+    boolean isDue(FirmContract contract) {
+        return contract.hasUntestedGain(grid.nowS())
+                && defaulter(contract).closeOut != null
+                && obstacle(contract).isEmpty();
+    }
+
+    private Account defaulter(FirmContract contract) {
+        return grid.accounts.get(contract.party(contract.defaulter).accountId);
+    }
+
+    /** Keeps a declared default open while the tender may bring its creditors a gain. */
+    private void holdEstate(Tender tender, FirmContract contract) {
+        Account defaulter = defaulter(contract);
+        if (defaulter.closeOut != null
+                && contract.damagesTest.lossMicros < 0
+                && defaulter.closeOut.tenderIds.add(tender.id)) {
+            grid.changed(defaulter);
+        }
+    }
+
     private FirmContract replaced(Tender tender) {
         return grid.contracts.find(tender.replacedId).orElseThrow();
     }
@@ -97,22 +119,10 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
             throw GridErrors.WRONG_STATE.because("the answers to tender " + tender.id + " are closed, and bind until "
                     + Instant.ofEpochSecond(tender.expiresS));
         }
-        if (!mayAnswer(replaced(tender), accountId)) {
+        if (!isIndependent(replaced(tender), accountId)) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id
                     + " tests damages, so accounts that are related to the contract's parties cannot answer");
         }
-    }
-
-    /** A party that has also walked away from a replacement has shown that its answers are worth nothing. */
-    private boolean mayAnswer(FirmContract contract, int accountId) {
-        return isIndependent(contract, accountId)
-                || accountId == contract.party(contract.defaulter).accountId
-                        && grid.tenders.find(contract.tenderId).orElseThrow().replacedId == 0;
-    }
-
-    private Stream<Tender.Answer> independentAnswers(Tender tender) {
-        FirmContract contract = replaced(tender);
-        return tender.answers.stream().filter(answer -> isIndependent(contract, answer.providerId()));
     }
 
     private boolean isIndependent(FirmContract contract, int accountId) {
@@ -122,11 +132,11 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
     }
 
     void requireMaySign(Tender tender, Tender.Answer answer) {
-        if (replaced(tender).damagesTest.neutralMicros == null) {
+        if (grid.nowS() < tender.answersEndS()) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " tests damages, and can be signed from "
                     + Instant.ofEpochSecond(tender.answersEndS()));
         }
-        if (independentAnswers(tender).anyMatch(other -> tender.bestFirst().compare(other, answer) < 0)) {
+        if (tender.answers.stream().anyMatch(other -> tender.bestFirst().compare(other, answer) < 0)) {
             throw GridErrors.WRONG_STATE.because(
                     "tender " + tender.id + " tests damages, so only its best answer can be signed");
         }
@@ -148,85 +158,75 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         return tender.isSale ? -1 : 1;
     }
 
-    /** Closes the answers, drops those that cannot be signed, and decides the test. */
+    /** Drops the answers that cannot be signed, and ends the tender once it is signed or can no longer be. */
     void advance(Tender tender) {
         FirmContract contract = replaced(tender);
-        if (tender.acceptedAnswerId == 0 && grid.nowS() < tender.expiresS) {
-            tenders.setAside(tender, contract);
-        }
+        tenders.free(tender);
+        holdEstate(tender, contract);
         if (tender.acceptedAnswerId != 0) {
-            if (grid.contracts.find(tender.contractId).orElseThrow().state != FirmContractState.PENDING) {
-                decide(tender, contract);
+            FirmContract signed = grid.contracts.find(tender.contractId).orElseThrow();
+            if (signed.state != FirmContractState.PENDING) {
+                end(tender, contract, settle(tender, contract, signed));
             }
-        } else if (!grid.mayTrade(tender.accountId)) {
-            tender.answers.clear();
-            decide(tender, contract);
-        } else if (grid.nowS() >= tender.answersEndS()) {
-            if (tender.answers.removeIf(
-                    answer -> !mayAnswer(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
-                grid.changed(tender);
-            }
-            if (contract.damagesTest.neutralMicros == null) {
-                closeAnswers(tender, contract);
-            }
-            if (grid.nowS() >= tender.expiresS || tender.answers.isEmpty()) {
-                decide(tender, contract);
-            }
-        }
-    }
-
-    /** Answers are compared with the curve of their own time, so that asking for a test is no option on the index. */
-    private void closeAnswers(Tender tender, FirmContract contract) {
-        ModelCurve curve = grid.curves.of(contract.model);
-        // The injured party must not lose its time to sign to an outage of the venue.
-        if (curve.isEmpty() || grid.nowS() > tender.expiresS - DamagesTest.SIGN_S / 2) {
-            tender.answers.clear();
             return;
         }
-        long curveMicros = tender.terms.pricing() == ContractPricing.FIXED
-                ? grid.contractValues.of(contract).curveMeanMicros(month -> month.startS >= tender.terms.startS())
-                : 0;
-        grid.changed(contract).damagesTest.neutralMicros = curveMicros + contract.basisMicros;
+        boolean areAnswersClosed = grid.nowS() >= tender.answersEndS();
+        if (areAnswersClosed
+                && tender.answers.removeIf(answer ->
+                        !isIndependent(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
+            grid.changed(tender);
+        }
+        if (areAnswersClosed && tender.answers.isEmpty()
+                || grid.nowS() >= tender.expiresS
+                || !grid.mayTrade(tender.accountId)) {
+            end(tender, contract, 0);
+        }
     }
 
-    private void decide(Tender tender, FirmContract contract) {
-        long micros = correctionMicros(tender, contract, independentAnswers(tender));
-        micros = Math.min(micros, Math.max(0, correctionMicros(tender, contract, tender.answers.stream())));
-        tenders.free(tender);
-        grid.changed(contract).damagesTest.correctionMicros = micros;
+    private void end(Tender tender, FirmContract contract, long correctionMicros) {
+        grid.changed(contract).damagesTest.correctionMicros = correctionMicros;
         grid.changed(tender).isTesting = false;
         tender.isClosed = true;
-        tenders.contracts().damages.correct(contract, tender.isSale ? micros : -micros);
+        if (defaulter(contract).closeOut != null) {
+            grid.changed(defaulter(contract)).closeOut.tenderIds.remove(tender.id);
+        }
         new ContractNotices(grid.settings, grid.notifier).both(contract, "damages_final", 0, 0);
     }
 
-    private long correctionMicros(Tender tender, FirmContract contract, Stream<Tender.Answer> answers) {
-        return answers.min(tender.bestFirst())
-                .map(best -> correctionMicros(tender, contract, best))
-                .orElse(0L);
+    /** Values the cancelled hours at the signed price, and returns what the defaulter pays on top; negative if the other party pays. */
+    private long settle(Tender tender, FirmContract contract, FirmContract signed) {
+        DamagesTest test = contract.damagesTest;
+        Predicate<FirmContract.Month> isCancelled = month -> month.leaseId == 0;
+        long unitS = contract.months.stream()
+                .filter(isCancelled)
+                .mapToLong(month -> contract.gpus * (month.endS - month.startS) - month.resoldUnitS)
+                .sum();
+        long lossMicros = ContractValue.valueMicros(sign(tender) * (signed.priceMicros - contract.priceMicros), unitS);
+        long changeMicros = Math.min(Math.max(0, lossMicros) - Math.max(0, test.lossMicros), test.depositMicros);
+        if (changeMicros < 0) {
+            changeMicros = Math.min(0, changeMicros + unpaidMicros(contract, tender.accountId));
+        }
+        tenders.contracts().damages.correct(contract, tender.isSale ? changeMicros : -changeMicros);
+
+        Account defaulter = defaulter(contract);
+        if (defaulter.closeOut == null || !contract.isGainForCreditors) {
+            return changeMicros;
+        }
+        long confirmedMicros = FirmContract.gainMicros(
+                Math.max(lossMicros, test.lossMicros),
+                grid.contractValues.of(contract).rentMicros(isCancelled));
+        long gainMicros = grid.changed(defaulter).closeOut.takeGain(confirmedMicros - test.paidGainMicros);
+        tenders.contracts().damages.payCreditors(contract, gainMicros);
+        return changeMicros - gainMicros;
     }
 
-    private long correctionMicros(Tender tender, FirmContract contract, Tender.Answer best) {
-        DamagesTest test = contract.damagesTest;
-        long unitS = contract.gpus * (contract.months.getLast().endS - tender.terms.startS())
-                - contract.months.stream()
-                        .filter(month -> month.startS >= tender.terms.startS())
-                        .mapToLong(month -> month.resoldUnitS)
-                        .sum();
-        long changeMicros = ContractValue.valueMicros(sign(tender) * (best.priceMicros() - test.neutralMicros), unitS);
-        long micros = Math.max(0, test.lossMicros + changeMicros) - Math.max(0, test.lossMicros);
-        if (micros < 0) {
-            // What the defaulter has not paid in cash is not refunded.
-            FirmContract.Party defaulter = contract.party(contract.defaulter);
-            long byTitlesMicros = defaulter.titles.values().stream()
-                    .mapToLong(titles -> titles.claimedMicros)
-                    .sum();
-            return Math.min(0, micros + grid.account(defaulter.accountId).owedMicros + byTitlesMicros);
-        }
-        long rivals = independentAnswers(tender)
-                .mapToInt(answer -> grid.relations.partyOf(answer.providerId()))
-                .distinct()
-                .count();
-        return tender.acceptedAnswerId != 0 && rivals >= MIN_RIVALS ? Math.min(micros, test.depositMicros) : 0;
+    /** What the defaulter has not paid in cash, which is not refunded. */
+    private long unpaidMicros(FirmContract contract, int injuredId) {
+        Account defaulter = defaulter(contract);
+        long filedMicros = defaulter.closeOut == null ? 0 : defaulter.closeOut.debtsMicros.getOrDefault(injuredId, 0L);
+        long byTitlesMicros = contract.party(contract.defaulter).titles.values().stream()
+                .mapToLong(titles -> titles.claimedMicros)
+                .sum();
+        return defaulter.owedMicros + filedMicros + byTitlesMicros;
     }
 }

@@ -134,7 +134,7 @@ final class Reservations {
                         && cluster.pools.containsKey(want.model()))
                 .toList();
         List<List<Placement>> chosen = without(sale, () -> clusters.stream()
-                .flatMap(cluster -> Packing.pack(cluster, want, matcher.rooms(cluster, want)).stream())
+                .flatMap(cluster -> Packing.pack(cluster, want, rooms(cluster, want)).stream())
                 .min(Comparator.comparing(placements ->
                         Packing.effect(Slices.match(want.model(), placements, 0), grid.clock, grid.contracts)))
                 .map(List::of)
@@ -149,11 +149,16 @@ final class Reservations {
         }
     }
 
+    /** The clearing house pays a forward's seller, so its hours earn a later owner of the GPUs nothing. */
+    private List<Packing.Room> rooms(Cluster cluster, Want want) {
+        return matcher.pledged.lettable(matcher.rooms(cluster, want), want, want.units(), 0);
+    }
+
     private List<List<Placement>> scattered(List<Cluster> clusters, Want want) {
         List<List<Placement>> chosen = new ArrayList<>();
         int needed = want.units();
         for (Cluster cluster : clusters) {
-            List<Placement> free = Slices.free(matcher.rooms(cluster, want), want.fromS(), want.toS());
+            List<Placement> free = Slices.free(rooms(cluster, want), want.fromS(), want.toS());
             List<Placement> taken = Slices.of(free, new Order.Window(want.model(), 1, want.fromS(), want.toS()), needed)
                     .taken();
             needed -= Slices.units(taken);

@@ -16,6 +16,7 @@ import org.calx.grid.internal.api.ContractApi.TenderTerms;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.Deposits;
 import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.ContractValue;
@@ -25,7 +26,6 @@ import org.calx.grid.internal.state.Tender;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
-import org.calx.grid.state.Lease;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiException;
 
@@ -98,15 +98,15 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             if (!tender.isSale) {
                 requireProvider(tender, providerId);
             }
-            long clusterId = match(tender, providerId, priceMicros, 0).cluster().id;
-            Tender.Answer made =
-                    new Tender.Answer(grid.sql().numberAfter(tender.lastAnswerId), providerId, clusterId, priceMicros);
             // Rejects a contract that is worth more than a lease may be.
             Amounts.valueMicros(
                     Math.abs(priceMicros),
                     tender.terms.gpus(),
                     monthStartS(tender, tender.terms.months()) - grid.nowS());
-            return made;
+            long clusterId = match(tender, new Tender.Answer(0, providerId, 0, priceMicros), priceMicros)
+                    .cluster()
+                    .id;
+            return new Tender.Answer(grid.sql().numberAfter(tender.lastAnswerId), providerId, clusterId, priceMicros);
         });
         if (answer.isPresent()
                 && tender.answers.stream()
@@ -152,7 +152,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     /** Whether the buyer sees an answer. One that cannot be signed at present would hide the next best. */
     public boolean isShown(Tender tender, Tender.Answer answer) {
         return tender.isClosed
-                || find(tender, answer.providerId(), answer.clusterId()).isPresent();
+                || find(tender, answer, meanPriceMicros(tender, answer)).isPresent();
     }
 
     /** Whether nothing on the answering side, and no lack of machines, stands in the way of signing. */
@@ -199,10 +199,19 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         return tender;
     }
 
-    private Match match(Tender tender, int providerId, long priceMicros, long clusterId) {
+    private long meanPriceMicros(Tender tender, Tender.Answer answer) {
+        return draft(tender, answer)
+                .map(draft -> grid.contractValues.of(draft).unpaidPriceMicros())
+                .orElse(0L);
+    }
+
+    private Match match(Tender tender, Tender.Answer answer, long priceMicros) {
         Want want = want(tender);
-        return find(tender, providerId, clusterId)
-                .map(found -> new Match(want, found.cluster(), found.placements(), priceMicros, null))
+        Optional<Match> nodes = find(tender, answer, meanPriceMicros(tender, answer));
+        if (nodes.isEmpty() && find(tender, answer, PledgedHours.ANY_PRICE).isPresent()) {
+            throw PledgedHours.rejection();
+        }
+        return nodes.map(found -> new Match(want, found.cluster(), found.placements(), priceMicros, null))
                 .orElseThrow(() -> GridErrors.NO_CAPACITY.because(
                         "the provider has no %d %s free on one interconnect from %s to %s that the buyer may use"
                                 .formatted(
@@ -212,33 +221,20 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                                         Instant.ofEpochSecond(want.toS()))));
     }
 
-    /** The provider's nodes for the whole term: of one cluster, or of any if that is 0. */
-    private Optional<Match> find(Tender tender, int answeringId, long clusterId) {
-        int providerId = tender.providerId(answeringId);
-        int buyerId = tender.buyerId(answeringId);
-        Lease lot = grid.leases.get(tender.lotId);
-        if (lot != null) {
-            return Optional.of(grid.cluster(lot.clusterId))
-                    .filter(cluster -> grid.providers.serves(cluster, buyerId))
-                    .map(cluster -> new Match(want(tender), cluster, List.of(), 0, null));
-        }
-        return matcher.cheapest(
+    /** The provider's nodes for the whole term at a mean price: of the answer's cluster, or of any if it names none. */
+    private Optional<Match> find(Tender tender, Tender.Answer answer, long priceMicros) {
+        int providerId = tender.providerId(answer.providerId());
+        int buyerId = tender.buyerId(answer.providerId());
+        long clusterId = answer.clusterId();
+        return matcher.cheapestAt(
                 want(tender).with(Purpose.hoursOf(buyerId)),
+                priceMicros,
                 cluster -> cluster.accountId == providerId
                         && (clusterId == 0 || cluster.id == clusterId)
                         && grid.providers.serves(cluster, buyerId));
     }
 
-    /** Sets the nodes of a sale aside, if they are free. */
-    void setAside(Tender tender, FirmContract replaced) {
-        if (tender.isSale && tender.lotId == 0) {
-            find(tender, replaced.accountId, replaced.clusterId)
-                    .ifPresent(match ->
-                            grid.changed(tender).lotId = contracts.leases.setAside(match, "a replacement tender").id);
-        }
-    }
-
-    /** Puts them back on the market. */
+    /** Puts the nodes that an earlier release has set aside for a sale back on the market. */
     void free(Tender tender) {
         Optional.ofNullable(grid.leases.get(tender.lotId)).ifPresent(lot -> {
             contracts.leases.free(lot);
@@ -264,15 +260,15 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         FirmContract contract = new FirmContract();
         contract.accountId = tender.buyerId(answer.providerId());
         contract.isTwoWay = true;
+        contract.isGainForCreditors = true;
 
         contract.tenderId = tender.id;
         contract.clusterId = answer.clusterId();
         contract.model = tender.terms.model();
         contract.gpus = tender.terms.gpus();
-        contract.decayPpm = grid.contracts
-                .find(tender.replacedId)
-                .map(old -> old.decayPpm)
-                .orElseGet(() -> grid.curves.decayPpm(contract.model));
+        Optional<FirmContract> replaced = grid.contracts.find(tender.replacedId);
+        contract.productId = replaced.map(old -> old.productId).orElseGet(() -> grid.curves.productId(contract.model));
+        contract.decayPpm = replaced.map(old -> old.decayPpm).orElseGet(() -> grid.curves.decayPpm(contract.model));
         contract.pricing = tender.terms.pricing();
         contract.priceMicros = answer.priceMicros();
         contract.buyer = party(contract.accountId);
@@ -328,7 +324,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         }
         FirmContract draft = draft(tender, answer).orElseThrow(() -> noCurve(tender));
         free(tender);
-        Match match = match(tender, answer.providerId(), draft.months.getFirst().priceMicros, answer.clusterId());
+        Match match = match(tender, answer, draft.months.getFirst().priceMicros);
         FirmContract contract = contracts.sign(draft, match);
         grid.changed(tender).isClosed = true;
         tender.acceptedAnswerId = answer.id();
@@ -339,6 +335,13 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     /** Moves the contracts on, and ends the tenders whose time is over or whose account is stopped. */
     public void doWork() {
         contracts.doWork();
+        for (FirmContract contract :
+                grid.contracts.open().stream().filter(replacements()::isDue).toList()) {
+            grid.transact(() -> {
+                testDamages(contract);
+                return null;
+            });
+        }
 
         List<Tender> due = grid.tenders.open().stream()
                 .filter(tender ->

@@ -5,6 +5,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.ContractParts;
+import org.calx.grid.internal.contracts.MarginDebts;
 import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.GridEntryType;
@@ -214,23 +215,46 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     /**
-     * Settles the value of a contract's unpaid months after a default. It stands for their rent, so a buyer of that rent is paid first.
+     * Settles a contract's unpaid months after a default, on the curve.
      *
-     * @param lossMicros what the other party loses; negative for a gain, which it pays only under a two-way contract
+     * @param lossMicros what the other party loses; negative for a gain
      * @param cancelledMicros the rent of the months that it must replace
-     * @return what the defaulter was owed
+     * @return the part of a gain that the other party has paid
      */
     public long closeOut(FirmContract contract, ContractSide defaulter, long lossMicros, long cancelledMicros) {
-        long gainMicros = contract.isTwoWay
-                ? Math.max(0, -lossMicros - cancelledMicros / 100 * FirmContract.REPLACEMENT_COST_PERCENT)
-                : 0;
-        boolean buyerPays = defaulter == ContractSide.BUYER == lossMicros > 0;
+        long gainMicros =
+                Math.min(FirmContract.gainMicros(lossMicros, cancelledMicros), maxGainMicros(contract, defaulter));
+        settle(GridEntryType.CLOSE_OUT, contract, defaulter, Math.max(0, lossMicros) - gainMicros);
+        grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
+        return gainMicros;
+    }
+
+    /** Returns how much of a gain is due without a replacement: only what the clearing house has advanced against it. */
+    public long maxGainMicros(FirmContract contract, ContractSide defaulter) {
+        if (!contract.isGainForCreditors) {
+            return contract.isTwoWay ? Long.MAX_VALUE : 0;
+        }
+        return new MarginDebts(grid, grid.runtime, grid.settings.currency())
+                .micros(contract, contract.party(defaulter));
+    }
+
+    /** Pays a gain that a signed replacement has confirmed into the defaulter's estate. */
+    public void payCreditors(FirmContract contract, long gainMicros) {
+        settle(GridEntryType.CLOSE_OUT_CORRECTION, contract, contract.defaulter, -gainMicros);
+    }
+
+    /**
+     * Pays the value of unpaid months. It stands for their rent, so a buyer of that rent is paid first.
+     *
+     * @param owedMicros what the defaulter pays; negative if the other party pays
+     */
+    private void settle(GridEntryType type, FirmContract contract, ContractSide defaulter, long owedMicros) {
+        boolean buyerPays = defaulter == ContractSide.BUYER == owedMicros > 0;
         ContractSide side = buyerPays ? ContractSide.BUYER : ContractSide.PROVIDER;
         Flow flow = flow(contract, Purpose.CREDIT, buyerPays);
         int payeeId = flow.payeeId();
-        Posting posting =
-                escrow.journal().begin(GridEntryType.CLOSE_OUT, contract).billedAs(BillItem.damages(contract));
-        long micros = Math.max(lossMicros, gainMicros);
+        Posting posting = escrow.journal().begin(type, contract).billedAs(BillItem.damages(contract));
+        long micros = Math.abs(owedMicros);
         if (buyerPays && contract.isTwoWay) {
             // The investor keeps its recourse for what a defaulted buyer has not secured.
             long sureMicros = side == defaulter ? Math.min(micros, contract.buyer.securityMicros()) : micros;
@@ -250,8 +274,6 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
                 micros - dueMicros);
         pay(posting, contract, flow, Part.OWN, payeeId, dueMicros);
         posting.post();
-        grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
-        return gainMicros;
     }
 
     /** The flow from one party of a contract to the other. */
@@ -289,11 +311,17 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     /** Pays a part of a flow from its payer's held cash, its guarantors' in the order of their accounts, and its titles. It owes the rest. */
     void pay(Posting posting, FirmContract contract, Flow flow, Part part, int payeeId, long micros) {
         FirmContract.Party payer = grid.changed(contract).party(contract.sideOf(flow.payerId()));
-        if (micros <= 0 || payeeId == payer.accountId) {
+        // A buyer that has bought its own rent pays itself, since its bill and both parties' earnings must show the
+        // amount.
+        if (micros <= 0 || payeeId == payer.accountId && part != Part.SOLD_RENT) {
             return;
         }
         boolean isDamages = flow.purpose() == Purpose.CREDIT;
         contract.damagesMicros += isDamages ? micros : 0;
+        if (payeeId == payer.accountId) {
+            posting.owe(flow, part, payeeId, micros);
+            return;
+        }
         long leftMicros = micros;
         for (Held pocket : Held.allOf(contract, payer)) {
             long usedMicros = Math.min(leftMicros, pocket.micros());

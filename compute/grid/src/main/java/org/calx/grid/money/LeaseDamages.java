@@ -103,7 +103,7 @@ record LeaseDamages(
 
     /** The curve's mean move on an hour since it was agreed; 0 without a curve. */
     private long meanMoveMicros(Lease first, long fromS, long toS) {
-        ModelCurve curve = curves.of(first.model, first.agreedDecayPpm);
+        ModelCurve curve = curves.on(first.agreedProductId).of(first.model, first.agreedDecayPpm);
         long weighted = 0;
         for (Map.Entry<Long, Long> agreed : first.agreedCurveMicros.entrySet()) {
             long startS = Math.max(fromS, agreed.getKey());

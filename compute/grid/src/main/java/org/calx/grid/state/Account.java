@@ -14,6 +14,7 @@ import org.calx.grid.internal.state.KeptFolder;
 import org.calx.grid.internal.state.ProviderRecord;
 import org.calx.grid.internal.state.SoldRent;
 import org.calx.model.Rating;
+import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
 
 /** What the service knows of an exchange account. Its id is the account's. */
 public final class Account extends Document {
@@ -102,6 +103,9 @@ public final class Account extends Document {
 
     /** How its idle hours are offered, by {@link Lease#contract}. */
     public Map<Long, IdleFloor> idleFloors = new TreeMap<>();
+
+    /** The limits that its loans put on letting their GPUs. Internal: not a supported API. */
+    public List<PledgeLimit> pledges = List.of();
 
     /** The open leases that it has bought. */
     public final transient Set<Lease> leases = new LinkedHashSet<>();

@@ -171,6 +171,9 @@ public final class Lease extends Document {
     /** The yearly decay of that curve, in millionths. */
     public long agreedDecayPpm;
 
+    /** The product of that curve; 0 for its model's usual one. */
+    public int agreedProductId;
+
     /** The provider's rent of the firm hours that were released because it did not deliver. */
     public long undeliveredMicros;
 
@@ -699,8 +702,9 @@ public final class Lease extends Document {
         isFirm = true;
     }
 
-    /** Fixes the yearly decay of the curve on which its damages are computed. */
-    public void agreeDecay(long decayPpm) {
+    /** Fixes the product and the yearly decay of the curve on which its damages are computed. */
+    public void agreeCurve(int productId, long decayPpm) {
+        agreedProductId = productId;
         agreedDecayPpm = decayPpm;
     }
 

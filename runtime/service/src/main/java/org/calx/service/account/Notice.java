@@ -59,7 +59,9 @@ public record Notice(
         /** A debtor has defaulted, or its default has moved on. Its subject is the debtor's account. */
         DEFAULT,
         /** A loan of units is recalled, needs cash or is closed out. Its subject is the loan. */
-        UNIT_LOAN
+        UNIT_LOAN,
+        /** A loan's GPUs have a new claim, or it breaches a covenant. Its subject is the loan. */
+        LOAN
     }
 
     /** With nothing else. */

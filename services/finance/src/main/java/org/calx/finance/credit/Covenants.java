@@ -1,11 +1,14 @@
 package org.calx.finance.credit;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.calx.finance.api.Lending.Consequence;
 import org.calx.finance.api.Lending.Covenant;
 import org.calx.finance.api.Lending.CovenantState;
+import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.deal.Fleet;
 import org.calx.finance.delivery.Receivable;
@@ -14,6 +17,11 @@ import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Settings;
 import org.calx.model.Currency;
+import org.calx.service.account.Notice;
+import org.calx.service.account.Notices;
+import org.calx.service.internal.facts.EstateFacts.BookedHours;
+import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
+import org.calx.service.internal.facts.FloorPrices;
 
 /** Tests a loan's covenants, and values its collateral. */
 public record Covenants(Books books, Facility loan) {
@@ -47,6 +55,72 @@ public record Covenants(Books books, Facility loan) {
         }
     }
 
+    /** Returns the loan's limit on letting its GPUs. Internal: not a supported API. */
+    public PledgeLimit limit() {
+        return new PriorClaims(books, loan).limit();
+    }
+
+    /** Tests the covenants if new hours are on the loan's GPUs. The lender gets notice of long ones. Internal: not a supported API. */
+    public void onBooked(List<BookedHours> added) {
+        PriorClaims claims = new PriorClaims(books, loan);
+        Set<String> uuids = Set.copyOf(claims.uuids());
+        List<BookedHours> own = added.stream()
+                .filter(hours -> !Collections.disjoint(uuids, hours.uuids()))
+                .toList();
+        for (BookedHours hours : own) {
+            if (hours.endS() > books.nowS + FloorPrices.FREE_TERM_S) {
+                notifyOfClaim("hours " + hours.lease() + " " + hours.endS(), claims.discountMicros(List.of(hours)));
+            }
+        }
+        if (!own.isEmpty()) {
+            testValue();
+        }
+    }
+
+    /** Tests the covenants if newly sold rent is that of the loan's GPUs, and gives the lender notice. Internal: not a supported API. */
+    public void onSold(Receivable sale) {
+        long micros = sale.microsOn(new Titles(books).pledgedTo(loan));
+        if (micros > 0) {
+            notifyOfClaim("rent " + sale.id, micros);
+            testValue();
+        }
+    }
+
+    /** Tests the loan-to-value covenants that apply and are not waived. A claim changes no other ratio. */
+    private void testValue() {
+        if (loan.state != LoanState.ACTIVE || books.isFrozen(loan)) {
+            return;
+        }
+        for (int index = 0; index < loan.checks.size(); index++) {
+            Covenant covenant = loan.terms.covenants().get(index);
+            Facility.Check check = loan.checks.get(index);
+            if (covenant.ratio() == Ratio.LTV
+                    && loan.months.size() > covenant.firstMonth()
+                    && check.state != CovenantState.WAIVED) {
+                test(covenant, check);
+            }
+        }
+    }
+
+    private void notifyOfClaim(String name, long lostValueMicros) {
+        if (loan.state == LoanState.ACTIVE) {
+            send(
+                    loan.counterparty,
+                    name,
+                    notice("new_claim")
+                            .in(books.settings.currency())
+                            .withAmount(new org.calx.support.Money(lostValueMicros)));
+        }
+    }
+
+    private Notice notice(String state) {
+        return Notice.of(Notice.Topic.LOAN).about(loan.id).inState(state);
+    }
+
+    private void send(int accountId, String name, Notice notice) {
+        Notices.add(books.runtime, books.sql, accountId, "loan " + loan.id + " " + name + " " + accountId, notice);
+    }
+
     /** A ratio that cannot be computed, such as a value without a curve, is no breach. */
     private void test(Covenant covenant, Facility.Check check) {
         check.value = value(covenant)
@@ -57,7 +131,15 @@ public record Covenants(Books books, Facility loan) {
         } else if (check.value.compareTo(covenant.limit()) * (covenant.ratio() == Ratio.LTV ? -1 : 1) >= 0) {
             check.state = CovenantState.MET;
         } else {
-            check.cureByS = check.isBreached() ? check.cureByS : books.nowS + covenant.cureDays() * Books.DAY_S;
+            if (!check.isBreached()) {
+                check.cureByS = books.nowS + covenant.cureDays() * Books.DAY_S;
+                for (int accountId : List.of(loan.accountId, loan.counterparty)) {
+                    send(
+                            accountId,
+                            "breach " + check.cureByS,
+                            notice("covenant_breached").by(check.cureByS));
+                }
+            }
             boolean isOver = check.state == CovenantState.UNCURED
                     || books.nowS >= check.cureByS && !new Deadlines(books).blocksCure(loan, covenant.ratio());
             check.state = isOver ? CovenantState.UNCURED : CovenantState.BREACHED;
@@ -138,7 +220,7 @@ public record Covenants(Books books, Facility loan) {
         double monthsLeft = loan.terms.lifeMonths() - (loan.fundedS == 0 ? 0 : (books.nowS - loan.fundedS) / MONTH_S);
         Settings settings = books.settings;
         double cost = loan.terms.runningCost().doubleValue();
-        return Market.ofModel(books, loan.model()).flatMap(Market::curve).map(curve -> {
+        return loan.market(books).flatMap(Market::curve).map(curve -> {
             double value = 0;
             for (int month = 1; month - 1 < monthsLeft; month++) {
                 double margin = Math.max(0, settings.soldShare() * curve.inMonth(month) - cost);

@@ -9,7 +9,6 @@ import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.internal.standing.Standing;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
-import org.calx.finance.state.Market;
 import org.calx.model.MarketPhase;
 import org.calx.service.Outage;
 
@@ -98,7 +97,7 @@ public record Deadlines(Books books) {
     }
 
     private boolean isHalted(Facility loan) {
-        return Market.ofModel(books, loan.model())
+        return loan.market(books)
                 .filter(market -> market.product().market.phase() == MarketPhase.HALTED)
                 .isPresent();
     }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.finance.api.Lending.CovenantState;
@@ -14,6 +15,7 @@ import org.calx.finance.deal.Loan;
 import org.calx.finance.internal.money.HeldCash.Place;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
+import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 
@@ -23,6 +25,9 @@ public final class Facility extends Document {
     public LoanState state = LoanState.REQUESTED;
     public int gpus;
     public long fundedS;
+
+    /** The code of the product whose index values its GPUs for its whole life; null while its model has none. */
+    public String product;
 
     /** The pool that gets its payments; 0 for none. */
     public long poolId;
@@ -163,6 +168,16 @@ public final class Facility extends Document {
     /** The GPU model in capitals. */
     public String model() {
         return terms.model().toUpperCase(Locale.ROOT);
+    }
+
+    /** The prices that value its GPUs. Internal: not a supported API. */
+    public Optional<Market> market(Books books) {
+        return product == null ? Market.ofModel(books, model()) : Market.of(books, product);
+    }
+
+    /** Keeps the product that values it now, so that no later listing changes its value. */
+    void nameProduct(Books books) {
+        market(books).ifPresent(market -> product = market.product().spec.code());
     }
 
     /** The draws that have instalments left. */

@@ -1,10 +1,10 @@
 package org.calx.finance.credit;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.FinanceErrors;
@@ -12,42 +12,55 @@ import org.calx.finance.api.Lending.Covenant;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.deal.Fleet;
-import org.calx.finance.deal.RentCurve;
 import org.calx.finance.delivery.Receivable;
 import org.calx.finance.internal.standing.Commitments;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Market;
 import org.calx.finance.state.Money;
+import org.calx.model.Currency;
 import org.calx.service.internal.facts.EstateFacts.BookedHours;
+import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
+import org.calx.service.internal.facts.FloorPrices;
 
-/** What ranks before a loan on its GPUs, and so leaves their value: sold rent, and hours that are promised below the market's price. */
+/** The claims that lower the value of a loan's GPUs: sold rent, and cheap hours. A later one may take only what the loan does not need. */
 record PriorClaims(Books books, Facility loan) {
-    private static final double HOUR_S = 3_600;
+    /** A limit is rounded down to this, so that the compute market need not store a new one every few seconds. */
+    private static final long LIMIT_STEP_MICROS = 100_000_000;
+
+    /** Stands in for a covenant's limit of zero. */
+    private static final BigDecimal MIN_LTV = new BigDecimal("0.01");
 
     long micros() {
+        return soldMicros()
+                + discountMicros(Commitments.of(books, loan.accountId).hours());
+    }
+
+    private long soldMicros() {
         List<Title> titles = new Titles(books).pledgedTo(loan);
-        long soldMicros = books.open(Receivable.class).stream()
+        return books.open(Receivable.class).stream()
                 .filter(sale -> sale.state == DealState.ACTIVE && (sale.followsGpus || loan.hasCrossDefault))
                 .mapToLong(sale -> sale.microsOn(titles))
                 .sum();
-        return soldMicros + (loan.hasCrossDefault ? underpricedMicros(titles) : 0);
     }
 
-    /** What booked hours earn less than the income value assumes. */
-    private long underpricedMicros(List<Title> titles) {
-        Set<String> uuids =
-                titles.stream().flatMap(title -> title.uuids.stream()).collect(Collectors.toSet());
-        Optional<RentCurve> curve = Market.ofModel(books, loan.model()).flatMap(Market::curve);
+    List<String> uuids() {
+        return new Titles(books)
+                .pledgedTo(loan).stream().flatMap(title -> title.uuids.stream()).toList();
+    }
+
+    /** What booked hours on the loan's GPUs earn less than the income value assumes. */
+    long discountMicros(List<BookedHours> booked) {
+        Optional<FloorPrices> floor = loan.hasCrossDefault && !booked.isEmpty() ? floor() : Optional.empty();
+        if (floor.isEmpty()) {
+            return 0;
+        }
+        Set<String> uuids = Set.copyOf(uuids());
         long micros = 0;
-        for (BookedHours hours : Commitments.of(books, loan.accountId).hours()) {
+        for (BookedHours hours : booked) {
             long gpus = hours.uuids().stream().filter(uuids::contains).count();
-            if (gpus > 0 && curve.isPresent()) {
-                double price = IntStream.rangeClosed(month(hours.startS()), month(hours.endS()))
-                        .mapToDouble(curve.get()::inMonth)
-                        .average()
-                        .orElseThrow();
+            if (gpus > 0) {
                 long assumedMicros =
-                        Money.micros(Money.estimate(books.settings.soldShare() * price * hours.gpuS() / HOUR_S));
+                        floor.get().rentMicros(hours.startS() - books.nowS, hours.endS() - books.nowS, hours.gpuS());
                 micros += Money.share(
                         Math.max(0, assumedMicros - hours.rentMicros()),
                         gpus,
@@ -57,8 +70,47 @@ record PriorClaims(Books books, Facility loan) {
         return micros;
     }
 
-    private int month(long timeS) {
-        return 1 + (int) (Math.max(0, timeS - books.nowS) / HOUR_S / Fleet.MONTH_HOURS);
+    private Optional<FloorPrices> floor() {
+        return loan.market(books)
+                .flatMap(Market::curve)
+                .map(curve -> new FloorPrices(IntStream.rangeClosed(1, FloorPrices.MONTHS)
+                        .mapToObj(month ->
+                                Math.round(books.settings.soldShare() * curve.inMonth(month) * Currency.MICROS))
+                        .toList()));
+    }
+
+    /** Without a curve, an hour must earn its running cost and its share of the debt over the GPUs' life. */
+    private FloorPrices breakEven() {
+        long gpuHours = (long) loan.gpus * loan.terms.lifeMonths() * Fleet.MONTH_HOURS;
+        return new FloorPrices(
+                List.of(Money.micros(loan.terms.runningCost()) + loan.securedMicros() / Math.max(1, gpuHours)));
+    }
+
+    /** The limit on letting: the same test as for a sale of rent, solved for the discount. GPUs at auction have no room. */
+    PledgeLimit limit() {
+        long incomeMicros = new Covenants(books, loan)
+                .incomeValue(new Titles(books).securingGpus(loan))
+                .map(value -> Money.micros(Money.estimate(value)))
+                .orElse(0L);
+        long roomMicros =
+                loan.state == LoanState.DEFAULTED ? 0 : Math.max(0, incomeMicros - soldMicros() - neededMicros());
+        return new PledgeLimit(
+                loan.id,
+                loan.accountId,
+                uuids(),
+                floor().orElseGet(this::breakEven),
+                roomMicros - roomMicros % LIMIT_STEP_MICROS);
+    }
+
+    /** The value that covers the loan, and keeps it within its loan-to-value covenants. */
+    private long neededMicros() {
+        BigDecimal limit = loan.terms.covenants().stream()
+                .filter(covenant -> covenant.ratio() == Ratio.LTV)
+                .map(Covenant::limit)
+                .reduce(BigDecimal.ONE, BigDecimal::min);
+        return BigDecimal.valueOf(loan.securedMicros())
+                .divide(limit.max(MIN_LTV), 0, RoundingMode.CEILING)
+                .longValueExact();
     }
 
     private Optional<Long> valueMicros() {
@@ -86,13 +138,9 @@ record PriorClaims(Books books, Facility loan) {
         if (soldMicros == 0 || loan.state == LoanState.REQUESTED) {
             return Optional.empty();
         }
-        BigDecimal limit = loan.terms.covenants().stream()
-                .filter(covenant -> covenant.ratio() == Ratio.LTV)
-                .map(Covenant::limit)
-                .reduce(BigDecimal.ONE, BigDecimal::min);
         long leftMicros = Math.max(0, valueMicros().orElse(0L) - soldMicros);
         return Optional.of("its GPUs secure %s of loan %d, and would be worth only %s; sell less, or repay first"
                         .formatted(Money.decimal(loan.securedMicros()), loan.id, Money.decimal(leftMicros)))
-                .filter(_ -> Money.times(leftMicros, limit) < loan.securedMicros());
+                .filter(_ -> leftMicros < neededMicros());
     }
 }

@@ -22,6 +22,7 @@ public record Servicing(Books books) {
     /** Does what is due for every loan. */
     public void advance() {
         for (Facility loan : books.unfrozen(Facility.class)) {
+            loan.nameProduct(books);
             new Titles(books).limitCertification(loan.accountId, loan.model());
             if (loan.state != LoanState.REQUESTED && !loan.collecting) {
                 advance(loan);

@@ -54,6 +54,9 @@ public final class Receivable extends Document {
     /** Whether the compute market has named them. */
     public boolean isLocated;
 
+    /** When it was sold; 0 for an offer, and for a sale of an earlier release. */
+    public long soldS;
+
     /** The lease's end at the sale. */
     public long endS;
 

@@ -151,7 +151,9 @@ public record Receivables(Books books) {
             receivable.state = DealState.ACTIVE;
             receivable.counterparty = held.accountId();
             receivable.paidBeforeMicros = paidMicros(receivable);
+            receivable.soldS = books.nowS;
             assign(receivable);
+            new RentLiens(books, receivable).testLoans();
             books.post(
                     FinanceEntryType.RECEIVABLE_SALE,
                     receivable,

@@ -47,6 +47,13 @@ record RentLiens(Books books, Receivable sale) {
                 : new Titles(books).isOf(books.get(Delivery.class, sale.terms.deliveryId()).productId, title.model);
     }
 
+    /** Tests the covenants of the seller's loans after the sale. */
+    void testLoans() {
+        books.owned(Facility.class, sale.accountId).stream()
+                .filter(Facility::isOpen)
+                .forEach(loan -> new Covenants(books, loan).onSold(sale));
+    }
+
     /** Why it cannot be sold now; empty if it can. */
     Optional<String> objection() {
         attach();

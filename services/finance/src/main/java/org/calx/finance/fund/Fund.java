@@ -54,6 +54,10 @@ public final class Fund extends Document {
 
     public long feeOwedMicros;
 
+    /** All that finished deals, repaid haircuts and write-downs have added to its debts. No entry states these final amounts. */
+    @JsonProperty
+    long dealtMicros;
+
     /** The dates in a row on which its trades stayed unfilled with the mark out of its reach. */
     @JsonProperty
     int unfilledDays;
@@ -115,6 +119,7 @@ public final class Fund extends Document {
     void writeDown(long lossMicros) {
         long ofFeeMicros = Math.min(lossMicros, feeOwedMicros);
         feeOwedMicros -= ofFeeMicros;
+        dealtMicros -= ofFeeMicros;
         long beforeMicros = redemptionsMicros()
                 + deals.values().stream()
                         .mapToLong(deal -> Math.max(0, deal.valueMicros))
@@ -123,7 +128,9 @@ public final class Fund extends Document {
             return;
         }
         long afterMicros = Math.max(0, beforeMicros - (lossMicros - ofFeeMicros));
+        long owedMicros = redemptionsMicros();
         owed.replaceAll((_, micros) -> Money.share(micros, afterMicros, beforeMicros));
+        dealtMicros -= owedMicros - redemptionsMicros();
         owed.values().removeIf(micros -> micros == 0);
         deals.values().stream()
                 .filter(deal -> deal.valueMicros > 0)
@@ -154,6 +161,7 @@ public final class Fund extends Document {
     void finish(int account, Deal deal) {
         long feeMicros = deal.takeUnusedFee();
         feeOwedMicros += feeMicros;
+        dealtMicros += feeMicros;
         seenAssetsMicros -= feeMicros;
         deal.createdUnits = 0;
         if (deal.valueMicros > 0) {
@@ -162,7 +170,13 @@ public final class Fund extends Document {
         }
     }
 
+    /** Returns its charged fees less its payouts, as its debts imply them. Internal: not a supported API. */
+    public long journaledDebtMicros() {
+        return feeOwedMicros + redemptionsMicros() - dealtMicros;
+    }
+
     void owe(int account, long micros) {
+        dealtMicros += micros;
         owed.merge(account, micros, Math::addExact);
     }
 

@@ -271,7 +271,7 @@ public record Pools(Books books) {
     /** The simulation has one index for all loans. */
     private double steepestDecay(Pool pool) {
         return loans(pool)
-                .flatMap(loan -> Market.ofModel(books, loan.model()).stream())
+                .flatMap(loan -> loan.market(books).stream())
                 .mapToDouble(Market::yearlyDecay)
                 .max()
                 .orElse(books.settings.rentDecay());
@@ -282,7 +282,7 @@ public record Pools(Books books) {
         double neededRent = (Money.decimal(loan.instalmentMicros()).doubleValue() / loan.gpus / Fleet.MONTH_HOURS
                         + loan.terms.runningCost().doubleValue())
                 / books.settings.soldShare();
-        double breakEven = Market.ofModel(books, loan.model())
+        double breakEven = loan.market(books)
                 .flatMap(Market::curve)
                 .filter(curve -> loan.state == LoanState.ACTIVE && curve.rent() > 0)
                 .map(curve -> neededRent / curve.rent())

@@ -49,8 +49,8 @@ final class ContractTexts {
             case "damages_tested" ->
                 new Text(
                         PAGE,
-                        "Contract {id}: a replacement tender tests the damages\nThe injured party can sign the best answer in the two days before {due}. A better price lowers the damages even if it is not signed.",
-                        "合同 {id}：正在通过替代招标检验赔偿金额\n守约方可在 {due} 前的两天内与最优报价签约。即使不签约，更优的价格也会降低赔偿金额。");
+                        "Contract {id}: a replacement tender tests the damages\nThe injured party can sign the best answer in the two days before {due}. Its price then sets the damages, or the gain that is owed to a declared defaulter's creditors.",
+                        "合同 {id}：正在通过替代招标检验赔偿金额\n守约方可在 {due} 前的两天内与最优报价签约。签约价格将决定赔偿金额，或应付给被宣布违约方债权人的收益。");
             case "damages_final" ->
                 new Text(
                         PAGE,
@@ -87,6 +87,18 @@ final class ContractTexts {
                         "The default of account {id} has ended\nThe page shows what was paid, and what was lost.",
                         "账户 {id} 的违约已了结\n受偿和损失金额见页面。");
         };
+    }
+
+    static Text ofLoan(String state) {
+        return "new_claim".equals(state)
+                ? new Text(
+                        DEFAULTS,
+                        "Loan {id}: its GPUs have a new claim\nThe borrower has let or offered their hours, or sold their rent. That takes {amount} {currency} off their value. The loan shows its claims and covenants.",
+                        "贷款 {id}：抵押的 GPU 上新增了一项权利\n借款人已出租或挂出其卡时，或已出售其租金，抵押品价值因此减少 {amount} {currency}。各项权利和财务约束见贷款页面。")
+                : new Text(
+                        DEFAULTS,
+                        "Loan {id} breaches a covenant\nThe borrower can cure the breach until {due}, and the lender can waive it.",
+                        "贷款 {id} 违反财务约束\n借款人可在 {due} 前补救，贷款人也可予以豁免。");
     }
 
     static Text ofUnitLoan(String state) {

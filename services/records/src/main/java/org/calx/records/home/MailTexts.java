@@ -100,6 +100,7 @@ final class MailTexts {
                         "Your hedge book exceeds a limit\nIt is over its limit {id}. Review the book, or change the limit.",
                         "您的套保账簿超出限额\n已超出限额 {id}。请检查账簿或调整限额。");
             case DEFAULT -> ContractTexts.ofDefault(state);
+            case LOAN -> ContractTexts.ofLoan(state);
             case UNIT_LOAN -> ContractTexts.ofUnitLoan(state);
             case HEDGE_REQUEST -> hedgeRequest(state);
             case TARGET_CHANGED -> change(state);

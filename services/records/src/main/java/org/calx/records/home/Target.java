@@ -60,7 +60,8 @@ record Target(
         // A contribution changes the cash that covers margin, so it goes where margin calls go.
         Notice.Topic chosen =
                 switch (topic) {
-                    case DEFAULT, UNIT_LOAN, BOOK_LIMIT, FUND_CONTRIBUTION, CONTRACT, CARD -> Notice.Topic.MARGIN_CALL;
+                    case DEFAULT, UNIT_LOAN, LOAN, BOOK_LIMIT, FUND_CONTRIBUTION, CONTRACT, CARD ->
+                        Notice.Topic.MARGIN_CALL;
                     case MAINTENANCE, RENTAL_ENDING -> Notice.Topic.PREEMPTION;
                     case ORPHANS, ACCESS, STANDING -> Notice.Topic.NEW_KEY;
                     case CASH -> Notice.Topic.NEW_BANK_ACCOUNT;

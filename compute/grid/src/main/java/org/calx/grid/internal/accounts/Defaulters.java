@@ -40,8 +40,15 @@ public final class Defaulters {
         grid.onLoad(() -> grid.accounts.open().stream()
                 .filter(account -> account.closeOut != null)
                 .forEach(account -> accountIds.add(account.accountId)));
-        accountReports =
-                new AccountReports(grid, grid.clock, grid.customers, grid.accounts, grid.nodes, grid.contracts, escrow);
+        accountReports = new AccountReports(
+                grid,
+                grid.clock,
+                grid.customers,
+                grid.accounts,
+                grid.nodes,
+                grid.contracts,
+                grid.contractValues,
+                escrow);
     }
 
     public void doWork() {

@@ -231,7 +231,8 @@ public final class ContractApi {
 
             @Field("Its tender, once a party has asked.") Optional<Long> tenderId,
 
-            @Field("Its result: what the defaulter pays on top of the damages; negative for a refund.")
+            @Field(
+                    "Its result: what the defaulter pays on top of the damages; negative for a refund, or for a gain that its creditors get.")
             Optional<BigDecimal> correction) {}
 
     /** Contracts, newest first. */

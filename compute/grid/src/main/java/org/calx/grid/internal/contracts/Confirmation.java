@@ -36,7 +36,7 @@ public record Confirmation(
                 + security()
                 + outages()
                 + defaults()
-                + (contract.isTendered() && contract.isTwoWay && value.isPriced() ? words.test() : "");
+                + (contract.isTendered() && contract.isTwoWay && value.isPriced() ? test() : "");
     }
 
     private String machines() {
@@ -108,7 +108,16 @@ public record Confirmation(
                         value.isPriced()
                                 ? format(words.replacement(), basis(contract.basisMicros))
                                 : words.noReplacement())
-                + (contract.isTwoWay ? format(words.closeOut(), FirmContract.REPLACEMENT_COST_PERCENT) : "");
+                + closeOut();
+    }
+
+    private String closeOut() {
+        String sentence = contract.isGainForCreditors ? words.gainForCreditors() : words.closeOut();
+        return contract.isTwoWay ? format(sentence, FirmContract.REPLACEMENT_COST_PERCENT) : "";
+    }
+
+    private String test() {
+        return contract.isGainForCreditors ? format(words.namedIndex(), value.indexName()) : words.test();
     }
 
     private String basis(long micros) {

@@ -6,6 +6,8 @@ import org.calx.grid.internal.api.ConfirmationApi.TermsLanguage;
  * The sentences of a {@link Confirmation} in one language. Each is a format string that takes the same arguments in every language.
  *
  * @param time a pattern for {@link java.time.format.DateTimeFormatter}, up to the minute
+ * @param test what contracts of release 0.6.0 say in place of {@code namedIndex}
+ * @param closeOut what they say in place of {@code gainForCreditors}
  */
 public record ConfirmationWording(
         String time,
@@ -27,7 +29,9 @@ public record ConfirmationWording(
         String replacement,
         String noReplacement,
         String test,
-        String closeOut) {
+        String closeOut,
+        String namedIndex,
+        String gainForCreditors) {
 
     private static final ConfirmationWording ENGLISH = new ConfirmationWording(
             "d MMMM uuuu HH:mm",
@@ -61,7 +65,16 @@ public record ConfirmationWording(
 
             Close-out: a party that gains on the unpaid months by the other's default pays that gain, less %d %% of their rent if they are cancelled. \
             A default that the venue declares counts under this contract too. A provider's working machines then run on at the replacement price, \
-            without security, until the buyer ends the contract.""");
+            without security, until the buyer ends the contract.""",
+            """
+
+            Curve: the index %s for the whole term, with its slope at signing. No quote moves it. \
+            A replacement that the injured party signs by tender sets the damages, up to the defaulter's deposit above the curve.""",
+            """
+
+            Close-out: the defaulter is paid no gain. In a default that the venue declares, its creditors get the gain that both the curve \
+            and a signed replacement show, less %d %% of the cancelled rent. If the contract counts as the defaulter's margin, \
+            the gain on the curve pays its debt to the clearing house. A declared provider's working machines run on.""");
 
     private static final ConfirmationWording CHINESE = new ConfirmationWording(
             "uuuu年M月d日 HH:mm",
@@ -86,7 +99,9 @@ public record ConfirmationWording(
             "替代价格为远期曲线价格%s",
             "因没有远期曲线，替代价格无法确定，改为没收保证金",
             "\n远期曲线：按交易场所公布的斜率调整后的指数，不受报价影响。任何一方均可通过替代招标检验赔偿金额。",
-            "\n终止结算：一方因对方违约而在未付月份上获益的，应支付该收益；月份被取消的，可扣除其租金的 %d%%。交易场所宣布的违约同样构成本合同的违约。此时供应商正常运行的机器按替代价格继续提供，不再设担保，直至买方终止合同。");
+            "\n终止结算：一方因对方违约而在未付月份上获益的，应支付该收益；月份被取消的，可扣除其租金的 %d%%。交易场所宣布的违约同样构成本合同的违约。此时供应商正常运行的机器按替代价格继续提供，不再设担保，直至买方终止合同。",
+            "\n远期曲线：整个合同期均采用指数 %s 及签约时的斜率，不受报价影响。守约方通过招标签订替代合同的，按其价格确定赔偿，但比按曲线计算的金额最多高出违约方的保证金。",
+            "\n终止结算：违约方不获得任何收益。交易场所宣布违约的，远期曲线和已签订的替代合同均证实的收益，扣除被取消租金的 %d%% 后归其债权人。合同已计入违约方期货保证金的，按曲线计算的收益用于偿还其对清算所的欠款。供应商被宣布违约后，正常运行的机器继续提供。");
 
     public static ConfirmationWording of(TermsLanguage language) {
         return language == TermsLanguage.ZH ? CHINESE : ENGLISH;

@@ -15,7 +15,6 @@ import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Settings;
 import org.calx.grid.state.Table;
 import org.calx.margin.WideMath;
 import org.calx.model.CollateralOrder.SetContractHedge;
@@ -37,7 +36,7 @@ public final class ContractHedges {
     private static final int MAX_IN_FLIGHT = 256;
 
     private final ServiceRuntime runtime;
-    private final Settings settings;
+
     private final ContractValues contractValues;
     private final Table<FirmContract> contracts;
     private final List<CompletableFuture<?>> inFlight = new ArrayList<>();
@@ -51,10 +50,9 @@ public final class ContractHedges {
     /** One day of an account's futures on one side. */
     private record Day(int accountId, int productId, int sign, long day) {}
 
-    public ContractHedges(
-            ServiceRuntime runtime, Settings settings, ContractValues contractValues, Table<FirmContract> contracts) {
+    public ContractHedges(ServiceRuntime runtime, ContractValues contractValues, Table<FirmContract> contracts) {
         this.runtime = runtime;
-        this.settings = settings;
+
         this.contractValues = contractValues;
         this.contracts = contracts;
     }
@@ -72,8 +70,9 @@ public final class ContractHedges {
         Map<Day, Long> matchedUnitS = new HashMap<>();
         for (FirmContract contract : contracts.open()) {
             for (ContractSide side : ContractSide.values()) {
-                runtime.underlyings()
-                        .product(venue.listings(), contract.model, settings.currency())
+                contractValues
+                        .of(contract)
+                        .product()
                         .flatMap(product -> wanted(contract, side, product, matchedUnitS))
                         .filter(row -> !row.equals(left.remove(Key.of(row))))
                         .ifPresent(this::send);

@@ -31,9 +31,9 @@ public record ContractRules(Grid grid) {
         Lease first = grid.leases.find(lease.contract()).orElse(lease);
         if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
             if (first.agreedCurveMicros.isEmpty()) {
-                first.agreeDecay(grid.curves.decayPpm(lease.model));
+                first.agreeCurve(grid.curves.productId(lease.model), grid.curves.decayPpm(lease.model));
             }
-            ModelCurve curve = grid.curves.of(lease.model, first.agreedDecayPpm);
+            ModelCurve curve = grid.curves.on(first.agreedProductId).of(lease.model, first.agreedDecayPpm);
             if (!curve.isEmpty()) {
                 long meanMicros = curve.meanMicros(fromS, toS);
                 var before = first.agreedCurveMicros.floorEntry(fromS);
@@ -54,6 +54,12 @@ public record ContractRules(Grid grid) {
         contract.provider.accountId = converted.seller;
         contract.clusterId = converted.clusterId;
         contract.model = converted.model;
+        contract.productId = grid.runtime
+                .venue()
+                .listings()
+                .bySymbol(conversion.symbol)
+                .map(future -> future.product.spec.productId())
+                .orElse(0);
         contract.gpus = converted.units;
         contract.priceMicros = converted.priceMicros();
         contract.basisMicros = conversion.basisMicros;

@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.state.CloseOut;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.GridClock;
@@ -25,7 +28,9 @@ import org.calx.grid.state.Placement;
 import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.EstateFacts.AccountReport;
 import org.calx.service.internal.facts.EstateFacts.BookedHours;
+import org.calx.service.internal.facts.EstateFacts.EstateQuery;
 import org.calx.service.internal.facts.EstateFacts.Owed;
+import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
 
 /** Reports accounts' booked hours and unpaid debts to the register of claims. */
 public record AccountReports(
@@ -35,9 +40,40 @@ public record AccountReports(
         Table<Account> accounts,
         Table<Node> nodes,
         Table<FirmContract> contracts,
+        ContractValues contractValues,
         Escrow escrow) {
+    /** Stores the register's limits on letting and its defaulters' shortfalls, and returns the reports that it asks for. */
+    public List<AccountReport> sync(EstateQuery query) {
+        query.pledges().ifPresent(this::storePledges);
+        for (Owed shortfall : query.shortfalls().orElse(List.of())) {
+            Account account = customers.account(shortfall.account());
+            if (account.closeOut != null && account.closeOut.shortfallMicros != shortfall.micros()) {
+                transactions.changed(account).closeOut.reportShortfall(shortfall.micros());
+            }
+        }
+        return of(query.accounts());
+    }
+
+    private void storePledges(List<PledgeLimit> limits) {
+        Map<Integer, List<PledgeLimit>> byAccount =
+                limits.stream().collect(Collectors.groupingBy(PledgeLimit::account, TreeMap::new, Collectors.toList()));
+        accounts.open().stream()
+                .filter(account -> !account.pledges.isEmpty())
+                .forEach(account -> byAccount.putIfAbsent(account.accountId, List.of()));
+        byAccount.forEach((accountId, own) -> {
+            Account account = customers.account(accountId);
+            if (!own.equals(account.pledges)) {
+                transactions.changed(account).pledges = own;
+            }
+        });
+    }
+
+    private PledgedHours pledgedHours() {
+        return new PledgedHours(clock, accounts, nodes, contractValues);
+    }
+
     /** The accounts that are asked for, and those that have failed to pay or to perform. */
-    public List<AccountReport> of(List<Integer> asked) {
+    private List<AccountReport> of(List<Integer> asked) {
         Set<Integer> accountIds = new TreeSet<>(asked);
         accounts.open().stream()
                 .filter(account -> account.owedMicros > 0 || account.closeOut != null || brokeContract(account))
@@ -67,12 +103,7 @@ public record AccountReports(
     }
 
     private boolean isPromised(Placement placement) {
-        Lease lease = placement.lease;
-        return lease.isLive()
-                && lease.tier != Tier.SPOT
-                && lease.origin != Lease.Origin.JOB
-                && placement.toS > startS(placement)
-                && (lease.origin != Lease.Origin.AUCTION || lease.forward != null || contracts.get(lease.id) != null);
+        return placement.lease.isLive() && pledgedHours().isClaim(placement) && placement.toS > startS(placement);
     }
 
     private static long startS(Placement placement) {
@@ -80,7 +111,8 @@ public record AccountReports(
     }
 
     private static long gpuS(Placement placement) {
-        return placement.units * (placement.toS - startS(placement));
+        return placement.units * (placement.toS - startS(placement))
+                - placement.drawnUnitS(startS(placement), placement.toS);
     }
 
     private BookedHours hours(int accountId, List<Placement> placements) {
@@ -95,15 +127,17 @@ public record AccountReports(
                 placements.stream().mapToLong(placement -> placement.toS).max().orElseThrow(),
                 placements.stream().mapToLong(AccountReports::gpuS).sum(),
                 placements.stream()
-                        .mapToLong(placement -> ContractValue.valueMicros(
-                                Objects.requireNonNullElse(placement.costMicros, placement.lease.priceMicros()),
-                                gpuS(placement)))
+                        .mapToLong(placement ->
+                                ContractValue.valueMicros(pledgedHours().priceMicros(placement), gpuS(placement)))
                         .sum(),
                 placements.stream()
                         .flatMap(placement -> placement.node.spec.uuids().stream())
                         .map(uuid -> uuid.toLowerCase(Locale.ROOT))
                         .distinct()
-                        .toList());
+                        .toList(),
+                Optional.of(true)
+                        .filter(_ ->
+                                lease.origin == Lease.Origin.AUCTION && lease.forward == null && contract == null));
     }
 
     private AccountReport report(Account account, List<BookedHours> hours) {
@@ -128,8 +162,10 @@ public record AccountReports(
                 rows(closeOut.receiptsMicros),
                 brokeContract(account),
                 closeOut.isDone,
-                closeOut.isDone
-                        && escrow.unpaidClaims().stream().anyMatch(claim -> claim.toAccountId() == account.accountId));
+                !closeOut.tenderIds.isEmpty()
+                        || closeOut.isDone
+                                && escrow.unpaidClaims().stream()
+                                        .anyMatch(claim -> claim.toAccountId() == account.accountId));
     }
 
     /** The other parties to an account's contracts, and its guarantors under them. */

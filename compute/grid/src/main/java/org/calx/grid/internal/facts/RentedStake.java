@@ -1,5 +1,6 @@
 package org.calx.grid.internal.facts;
 
+import java.util.Optional;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.state.Curves;
 import org.calx.grid.internal.state.FirmContract;
@@ -7,6 +8,7 @@ import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.MoneyAtStake;
+import org.calx.view.ProductView;
 
 /** Counts the coming hours whose rent, security or damages follow a product's price. */
 public record RentedStake(GridClock clock, Curves curves, Table<Lease> leases, Table<FirmContract> contracts) {
@@ -16,21 +18,25 @@ public record RentedStake(GridClock clock, Curves curves, Table<Lease> leases, T
         for (FirmContract contract : contracts.open()) {
             contract.months.stream()
                     .filter(month -> month.cancelledBy == null && contract.state != FirmContractState.PENDING)
-                    .forEach(month -> add(sum, contract.model, contract.gpus, month.startS, month.endS));
+                    .forEach(month -> add(
+                            sum,
+                            curves.on(contract.productId).product(contract.model),
+                            contract.gpus,
+                            month.startS,
+                            month.endS));
         }
         for (Lease lease : leases.open()) {
-            if (lease.isLive()
-                    && leases.find(lease.contract())
-                            .filter(first -> !first.agreedCurveMicros.isEmpty())
-                            .isPresent()) {
-                add(sum, lease.model, lease.units, lease.startS, lease.endS);
+            if (lease.isLive()) {
+                leases.find(lease.contract())
+                        .filter(first -> !first.agreedCurveMicros.isEmpty())
+                        .map(first -> curves.on(first.agreedProductId).product(lease.model))
+                        .ifPresent(product -> add(sum, product, lease.units, lease.startS, lease.endS));
             }
         }
         return sum.total();
     }
 
-    private void add(MoneyAtStake.Sum sum, String model, long gpus, long fromS, long toS) {
-        curves.product(model)
-                .ifPresent(product -> sum.addHours(product.spec.productId(), gpus, Math.max(clock.nowS(), fromS), toS));
+    private void add(MoneyAtStake.Sum sum, Optional<ProductView> named, long gpus, long fromS, long toS) {
+        named.ifPresent(product -> sum.addHours(product.spec.productId(), gpus, Math.max(clock.nowS(), fromS), toS));
     }
 }

@@ -135,7 +135,7 @@ final class ContractMethods {
                 command(
                                 "test_damages",
                                 TRADE,
-                                "Posts a replacement tender within three days of a termination. Its best answer corrects the damages.",
+                                "Posts a replacement tender within three days of a termination. A signed replacement sets the damages.",
                                 ID,
                                 CONTRACT)
                         .errors(NOT_FOUND, WRONG_STATE),

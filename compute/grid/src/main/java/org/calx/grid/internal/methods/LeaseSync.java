@@ -63,7 +63,14 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
         RentSecurity rents =
                 new RentSecurity(grid, grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
         AccountReports reports = new AccountReports(
-                grid, grid.clock, grid.customers, grid.accounts, grid.nodes, grid.contracts, service.escrow);
+                grid,
+                grid.clock,
+                grid.customers,
+                grid.accounts,
+                grid.nodes,
+                grid.contracts,
+                grid.contractValues,
+                service.escrow);
         SharedFacts.CONTRACT_DEPOSIT.serve(
                 api,
                 query -> grid.transact(() -> new SharedFacts.ContractDeposit(deposits.percent(query.accountId()))));
@@ -81,8 +88,7 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                         query.titles().map(titles::sync),
                         rents.sync(query),
                         query.estates()
-                                .map(asked ->
-                                        new EstateReport(facts.sync(asked.sales()), reports.of(asked.accounts()))))));
+                                .map(asked -> new EstateReport(facts.sync(asked.sales()), reports.sync(asked))))));
     }
 
     private static Optional<BilledHours> hours(LeaseFacts facts, HoursQuery of) {

@@ -47,7 +47,7 @@ public enum GridEntryType {
     DAMAGES,
     /** The unpaid months of a contract are settled after a default. A debt with the purpose {@code set_off} cancels the payee's. */
     CLOSE_OUT,
-    /** A replacement tender corrects a close-out. */
+    /** A signed replacement corrects the damages of a close-out, or confirms a gain for the defaulter's creditors. */
     CLOSE_OUT_CORRECTION,
     /** A defaulted provider's deposit pays an investor for sold rent that will not come. */
     DEPOSIT_PAYOUT,

@@ -16,11 +16,29 @@ public final class CloseOut {
     /** The parties and guarantors of its contracts at the declaration. */
     public Set<Integer> counterparties = new TreeSet<>();
 
+    /** The open replacement tenders that may confirm a gain for its creditors. */
+    public Set<Long> tenderIds = new TreeSet<>();
+
+    /** What its creditors lack, as the finance service has last reported it. */
+    public long shortfallMicros;
+
     /** Whether its contracts are settled, and that cash has moved. */
     public boolean isDone;
 
     /** Whether the finance service has taken over the debts. */
     public boolean isReported;
+
+    /** Takes the finance service's latest figure of what the creditors lack. */
+    public void reportShortfall(long micros) {
+        shortfallMicros = micros;
+    }
+
+    /** Sets a gain against what the creditors lack, and returns the part that they need. */
+    public long takeGain(long gainMicros) {
+        long micros = Math.clamp(gainMicros, 0, shortfallMicros);
+        shortfallMicros -= micros;
+        return micros;
+    }
 
     /** Adds to what the defaulter owes a creditor; a negative amount is set off. */
     public void addDebt(int creditorId, long micros) {

@@ -1,6 +1,7 @@
 package org.calx.grid.internal.state;
 
 import java.math.BigInteger;
+import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -10,6 +11,7 @@ import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
+import org.calx.view.ProductView;
 
 /** What a firm contract is worth on today's curve. Changes nothing. */
 public final class ContractValue {
@@ -27,7 +29,7 @@ public final class ContractValue {
         this.leases = leases;
         this.contract = contract;
         nowS = curves.clock().nowS();
-        curve = curves.of(contract.model, contract.decayPpm);
+        curve = curves.on(contract.productId).of(contract.model, contract.decayPpm);
     }
 
     /** What unit-seconds cost at an hourly price of either sign, rounded towards 0. */
@@ -36,6 +38,25 @@ public final class ContractValue {
                 .multiply(BigInteger.valueOf(unitS))
                 .divide(BigInteger.valueOf(Amounts.HOUR_S))
                 .longValueExact();
+    }
+
+    /** The product whose index values the contract. */
+    public Optional<ProductView> product() {
+        return curves.on(contract.productId).product(contract.model);
+    }
+
+    /** The name of that product's index. There must be a curve. */
+    public String indexName() {
+        return curves.runtime().underlyings().of(product().orElseThrow().spec).benchmark();
+    }
+
+    /** The mean price of an hour of the unpaid months; 0 if there are none. */
+    public long unpaidPriceMicros() {
+        LongSummaryStatistics prices = contract.months.stream()
+                .filter(Month::isUnpaid)
+                .mapToLong(this::priceMicros)
+                .summaryStatistics();
+        return prices.getSum() / Math.max(1, prices.getCount());
     }
 
     /** Whether the model has a fixing or a future. */

@@ -15,7 +15,7 @@ public final class DamagesTest {
 
     public long terminatedS;
 
-    /** What the defaulter was charged for the unpaid months; below zero, the other party's gain that it kept. */
+    /** What the defaulter was charged for the unpaid months; below zero, the other party's gain on the curve. */
     public long lossMicros;
 
     /** The defaulter's deposit, which bounds a rise of the damages. */
@@ -24,10 +24,10 @@ public final class DamagesTest {
     /** 0 until a party asks for one. */
     public long tenderId;
 
-    /** The answer that would leave the damages as they are, by the curve when answers closed; null until then. */
-    public Long neutralMicros;
+    /** The part of its gain that the other party paid at the termination. */
+    public long paidGainMicros;
 
-    /** What the defaulter pays on top, negative for a refund; null until the tender has ended. */
+    /** What the defaulter pays on top, negative for a refund or a confirmed gain; null until the tender has ended. */
     public Long correctionMicros;
 
     /** Whether a tender runs or can still be asked for, given the start of the contract's last month. */
@@ -38,11 +38,12 @@ public final class DamagesTest {
     }
 
     /** Notes a termination. */
-    public static DamagesTest of(long nowS, long lossMicros, long depositMicros) {
+    public static DamagesTest of(long nowS, long lossMicros, long depositMicros, long paidGainMicros) {
         DamagesTest test = new DamagesTest();
         test.terminatedS = nowS;
         test.lossMicros = lossMicros;
         test.depositMicros = depositMicros;
+        test.paidGainMicros = paidGainMicros;
         return test;
     }
 }

@@ -55,6 +55,9 @@ public final class FirmContract extends Document {
     /** The curve's yearly decay at signing, in millionths. */
     public long decayPpm;
 
+    /** The product whose index values it for its whole life; 0 while its model has none. */
+    public int productId;
+
     public List<Month> months = new ArrayList<>();
     public Party buyer = new Party();
     public Party provider = new Party();
@@ -86,6 +89,9 @@ public final class FirmContract extends Document {
 
     /** Whether any default of a party ends it, its value is paid to either side, and damages can be tested. Older contracts lack these terms. */
     public boolean isTwoWay;
+
+    /** Whether a gain by a default is owed only to the defaulter's creditors. The terms of release 0.6.0 promise it to the defaulter. */
+    public boolean isGainForCreditors;
 
     /** The start of the months that run on at the index after the provider's close-out; 0 without one. */
     public long runOnS;
@@ -268,9 +274,28 @@ public final class FirmContract extends Document {
         return !indexPeriods.isEmpty() && lease.accountId == accountId;
     }
 
+    /** Whether the curve has shown a gain for the defaulter's creditors, for which a replacement tender can still be posted. */
+    public boolean hasUntestedGain(long nowS) {
+        return isGainForCreditors
+                && damagesTest != null
+                && damagesTest.lossMicros < 0
+                && damagesTest.tenderId == 0
+                && damagesTest.isPending(nowS, months.getLast().startS);
+    }
+
     /** Whether it has deposits and calls. */
     public boolean hasSecurity() {
-        return provider.depositPercent > 0;
+        return provider.depositPercent > 0 || buyer.depositPercent > 0;
+    }
+
+    /**
+     * Returns the injured party's gain on cancelled months, less its cost of finding a replacement.
+     *
+     * @param lossMicros its loss on those months, which is negative for a gain
+     * @param cancelledMicros their rent
+     */
+    public static long gainMicros(long lossMicros, long cancelledMicros) {
+        return Math.max(0, -lossMicros - cancelledMicros / 100 * REPLACEMENT_COST_PERCENT);
     }
 
     /** Whether instalments are still to be held. */

@@ -94,7 +94,7 @@ public record IndexRent(Curves curves, FirmContract contract) {
         }
         LongSummaryStatistics fixed =
                 fixings(period).mapToLong(Fixing::priceMicros).summaryStatistics();
-        long meanMicros = curves.of(contract.model).atMicros(period.startS);
+        long meanMicros = curves.on(contract.productId).of(contract.model).atMicros(period.startS);
         if (fixed.getCount() > 0) {
             long openDays = isFinal(period)
                     ? 0
@@ -127,7 +127,7 @@ public record IndexRent(Curves curves, FirmContract contract) {
     }
 
     private Optional<FixingHistory> fixings() {
-        return curves.product(contract.model).map(product -> product.fixings);
+        return curves.on(contract.productId).product(contract.model).map(product -> product.fixings);
     }
 
     private FirmContract.Month month(Period period) {

@@ -29,7 +29,7 @@ public final class Tender extends Document {
     /** Whether its owner is a provider, so that the answers are buyers' bids. */
     public boolean isSale;
 
-    /** The lease that sets the nodes of a sale aside, so that nobody can void its bids by renting them; 0 for none. */
+    /** The lease with which release 0.6.0 set the nodes of a sale aside; 0 for none. */
     public long lotId;
 
     /**

@@ -1,6 +1,7 @@
 package org.calx.service.internal.facts;
 
 import java.util.List;
+import java.util.Optional;
 import org.calx.service.method.Field;
 
 /** What the finance service and the compute market exchange about sold rent, booked hours and defaults. */
@@ -30,13 +31,32 @@ public final class EstateFacts {
             @Field(value = "A GPU of each title on which it does not.", max = MAX_ITEMS)
             List<String> exemptUuids) {}
 
+    /** How far the hours of a loan's GPUs may be let below the rent that its valuation counts on. */
+    public record PledgeLimit(
+            @Field("The loan.") long loan,
+            @Field("Its borrower.") int account,
+
+            @Field(value = "Its GPUs, in small letters.", max = MAX_ITEMS)
+            List<String> uuids,
+
+            @Field("The rent that it counts on.") FloorPrices floor,
+
+            @Field("The max discount of all booked hours together.")
+            long maxDiscountMicros) {}
+
     /** The question. */
     public record EstateQuery(
             @Field(value = "All open sales.", max = MAX_ITEMS)
             List<RentSale> sales,
 
             @Field(value = "The accounts to report on, beside those that have failed to pay.", max = MAX_ITEMS)
-            List<Integer> accounts) {}
+            List<Integer> accounts,
+
+            @Field(value = "All loans' limits on letting; if absent, nothing changes.", max = MAX_ITEMS)
+            Optional<List<PledgeLimit>> pledges,
+
+            @Field(value = "What the creditors of each declared defaulter lack.", max = MAX_ITEMS)
+            Optional<List<Owed>> shortfalls) {}
 
     /** How a {@link RentSale} stands. */
     public record SaleState(
@@ -63,7 +83,10 @@ public final class EstateFacts {
             @Field(value = "Their end.", unit = "s") long endS,
             @Field("GPU-seconds.") long gpuS,
             @Field("Their rent.") long rentMicros,
-            @Field("The GPUs of their nodes.") List<String> uuids) {}
+            @Field("The GPUs of their nodes.") List<String> uuids,
+
+            @Field("True if they are only set aside for an offer or an auction.")
+            Optional<Boolean> offered) {}
 
     /** An amount between a defaulter and another account. */
     public record Owed(

@@ -18,8 +18,10 @@ import org.calx.support.Money;
  * @param deals the service's documents
  * @param deal the deal to check
  * @param counted what all its entries leave in each pocket
+ * @param countedDebtsMicros what they leave of each debt
  */
-record DealCheck(Transaction sql, Deals deals, DealId deal, List<Balance> counted) {
+record DealCheck(
+        Transaction sql, Deals deals, DealId deal, List<Balance> counted, Map<String, Long> countedDebtsMicros) {
     private static final String BOOKING =
             "the deal's own figures stand, and its journal and the store are adjusted to them";
 
@@ -44,17 +46,20 @@ record DealCheck(Transaction sql, Deals deals, DealId deal, List<Balance> counte
                 "its pocket %s is overdrawn by %s".formatted(balance.pocket().name(), new Money(-balance.micros()))));
         excessMicros.forEach((name, micros) -> findings.add(
                 "its record differs from its journal by %s in the pocket %s".formatted(new Money(micros), name)));
+        Map<String, Long> wrongDebtsMicros = wrongDebtsMicros();
+        wrongDebtsMicros.forEach((name, micros) -> findings.add(
+                "its record differs from its journal by %s in the debt %s".formatted(new Money(micros), name)));
         if (findings.isEmpty()) {
             return Optional.empty();
         }
 
-        boolean canBook =
-                excessMicros.keySet().stream().allMatch(name -> named(name).size() == 1)
-                        && overdrawn.stream()
-                                .allMatch(balance -> balance.micros()
-                                                + excessMicros.getOrDefault(
-                                                        balance.pocket().name(), 0L)
-                                        >= 0);
+        boolean canBook = wrongDebtsMicros.isEmpty()
+                && excessMicros.keySet().stream().allMatch(name -> named(name).size() == 1)
+                && overdrawn.stream()
+                        .allMatch(balance -> balance.micros()
+                                        + excessMicros.getOrDefault(
+                                                balance.pocket().name(), 0L)
+                                >= 0);
         Integer[] accounts = counted.stream()
                 .map(balance -> balance.pocket().accountId())
                 .distinct()
@@ -66,7 +71,8 @@ record DealCheck(Transaction sql, Deals deals, DealId deal, List<Balance> counte
                         matchesStore,
                         followsEntries,
                         overdrawn.stream().map(Balance::micros).toList(),
-                        excessMicros)));
+                        excessMicros,
+                        wrongDebtsMicros)));
     }
 
     /** Makes store, balances and journal agree with the deal's own figures. It moves no cash at the exchange. */
@@ -88,6 +94,14 @@ record DealCheck(Transaction sql, Deals deals, DealId deal, List<Balance> counte
     private Map<String, Long> excessMicros() {
         Map<String, Long> excess = new TreeMap<>(deals.heldMicros(sql, deal));
         counted.forEach(balance -> excess.merge(balance.pocket().name(), -balance.micros(), Long::sum));
+        excess.values().removeIf(micros -> micros == 0);
+        return excess;
+    }
+
+    /** Returns how much more the documents owe than the entries, for each debt in which they differ. */
+    private Map<String, Long> wrongDebtsMicros() {
+        Map<String, Long> excess = new TreeMap<>(deals.owedMicros(sql, deal));
+        excess.replaceAll((name, micros) -> micros - countedDebtsMicros.getOrDefault(name, 0L));
         excess.values().removeIf(micros -> micros == 0);
         return excess;
     }

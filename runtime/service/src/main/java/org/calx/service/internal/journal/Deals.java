@@ -17,6 +17,16 @@ public interface Deals {
      */
     Map<String, Long> heldMicros(Transaction sql, DealId deal);
 
+    /** Returns the micros that a deal's own documents say are owed, by the name of the debt. Only the named debts are audited. */
+    default Map<String, Long> owedMicros(Transaction sql, DealId deal) {
+        return Map.of();
+    }
+
+    /** Returns the micros that an entry adds to each of its deal's debts; negative for a payment. */
+    default Map<String, Long> debtChangesMicros(Entry entry) {
+        return Map.of();
+    }
+
     /** For a service that keeps documents in memory: returns whether the store has a document as memory has it. */
     default boolean matchesStore(Transaction sql, DealId document) {
         return true;

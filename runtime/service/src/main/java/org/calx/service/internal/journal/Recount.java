@@ -11,12 +11,15 @@ final class Recount {
 
     private final DealId deal;
     private final Map<Key, Long> sumsMicros = new LinkedHashMap<>();
+    private final Deals deals;
+    private final Map<String, Long> debtsMicros = new LinkedHashMap<>();
     private long lastEntryId;
     private int lastStepEntries;
 
     private record Key(Pocket pocket, Currency currency) {}
 
-    Recount(DealId deal) {
+    Recount(Deals deals, DealId deal) {
+        this.deals = deals;
         this.deal = deal;
     }
 
@@ -27,6 +30,10 @@ final class Recount {
             for (Leg leg : posted.entry().legs()) {
                 add(leg.from(), posted.entry().currency(), -leg.micros());
                 add(leg.to(), posted.entry().currency(), leg.micros());
+            }
+            if (posted.entry().deal().equals(deal)) {
+                deals.debtChangesMicros(posted.entry())
+                        .forEach((name, micros) -> debtsMicros.merge(name, micros, Long::sum));
             }
             lastEntryId = posted.id();
         }
@@ -53,6 +60,11 @@ final class Recount {
         return sumsMicros.entrySet().stream()
                 .map(sum -> new Balance(sum.getKey().pocket(), sum.getKey().currency(), sum.getValue()))
                 .toList();
+    }
+
+    /** Returns what the entries leave of each debt, by its name. */
+    Map<String, Long> debtsMicros() {
+        return debtsMicros;
     }
 
     private void add(Pocket pocket, Currency currency, long micros) {

@@ -166,11 +166,15 @@ public final class SelfAudit implements Auditor {
 
     /** Returns false if the deal has more unread entries than one check may read. */
     private boolean checkDeal(Transaction sql, DealId deal) {
-        Recount recount = recounts.computeIfAbsent(deal, Recount::new);
+        Recount recount = recounts.computeIfAbsent(deal, _ -> new Recount(deals, deal));
         if (!recount.advance(new JournalStore(sql))) {
             return false;
         }
-        report(sql, Recovery.AUDIT, deal.toString(), new DealCheck(sql, deals, deal, recount.balances()).difference());
+        report(
+                sql,
+                Recovery.AUDIT,
+                deal.toString(),
+                new DealCheck(sql, deals, deal, recount.balances(), recount.debtsMicros()).difference());
         return true;
     }
 
@@ -197,8 +201,9 @@ public final class SelfAudit implements Auditor {
     private Optional<String> decideDeal(Transaction sql, OpenItem item, DecideItem decision) {
         DealId deal = dealOf(item);
         if (decision.decision() == ItemDecision.BOOK) {
-            Recount recount = recounts.computeIfAbsent(deal, Recount::new).finish(new JournalStore(sql));
-            DealCheck check = new DealCheck(sql, deals, deal, recount.balances());
+            Recount recount = recounts.computeIfAbsent(deal, _ -> new Recount(deals, deal))
+                    .finish(new JournalStore(sql));
+            DealCheck check = new DealCheck(sql, deals, deal, recount.balances(), recount.debtsMicros());
             requireUnchanged(item, check.difference());
             check.book(TimeUnit.NANOSECONDS.toSeconds(
                     runtime.venue().venue().venueTimeNs(runtime.venue().estimatedLogNs())));

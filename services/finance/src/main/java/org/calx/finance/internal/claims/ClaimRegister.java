@@ -127,12 +127,21 @@ public record ClaimRegister(
                 HOURS_RANK,
                 hours.contract() ? ClaimKind.CONTRACTED_HOURS : ClaimKind.PREPAID_HOURS,
                 Optional.of(hours.lease()),
-                true,
+                hours.offered().isEmpty(),
                 Optional.of(hours.buyer()).filter(buyer -> buyer == callerId),
                 Optional.empty(),
                 titleIds(hours.uuids()),
                 share(hours.rentMicros(), hours.uuids()).filter(_ -> showsRent || hours.buyer() == callerId),
-                Optional.of(hours.endS())));
+                Optional.of(hours.endS()),
+                sinceS(hours),
+                Optional.empty()));
+    }
+
+    private Optional<Long> sinceS(BookedHours hours) {
+        return accountIds.stream()
+                .flatMap(id -> books.find(Commitments.class, id).stream())
+                .flatMap(known -> Stream.ofNullable(known.sinceS.get(hours.lease())))
+                .min(Long::compare);
     }
 
     private Stream<RegisteredClaim> soldRent() {
@@ -148,7 +157,9 @@ public record ClaimRegister(
                         Optional.empty(),
                         titleIds(sale.uuids),
                         share(sale.remainingMicros(), sale.uuids),
-                        Optional.of(sale.endS).filter(endS -> endS != 0)));
+                        Optional.of(sale.endS).filter(endS -> endS != 0),
+                        Optional.of(sale.soldS).filter(soldS -> soldS != 0),
+                        Optional.empty()));
     }
 
     private Stream<RegisteredClaim> pledgedRent() {
@@ -194,7 +205,12 @@ public record ClaimRegister(
                 Optional.of(loan.poolId).filter(id -> id != 0),
                 titleIds(gpus),
                 amount,
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(loan.fundedS).filter(fundedS -> fundedS != 0),
+                loan.market(books).map(market -> books.runtime
+                        .underlyings()
+                        .of(market.product().spec)
+                        .benchmark()));
     }
 
     /** Each rests on its own held cash, which nothing else can claim. */
@@ -209,7 +225,9 @@ public record ClaimRegister(
                         Optional.empty(),
                         List.of(),
                         Optional.of(Money.decimal(loan.units * loan.markMicros + loan.debtMicros)),
-                        loan.dueS()));
+                        loan.dueS(),
+                        Optional.empty(),
+                        Optional.empty()));
     }
 
     /** A certification names no GPUs, so it rests on all unpledged ones of its model. */
@@ -226,6 +244,8 @@ public record ClaimRegister(
                         Optional.empty(),
                         Optional.empty(),
                         bonded,
+                        Optional.empty(),
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty()))
                 .filter(_ -> !bonded.isEmpty());

@@ -23,7 +23,7 @@ public record FinancedStake(Books books) {
         for (Facility loan : books.open(Facility.class)) {
             if (loan.term.outstanding > 0) {
                 long endS = loan.fundedS + loan.terms.lifeMonths() * MONTH_S;
-                Market.ofModel(books, loan.model())
+                loan.market(books)
                         .ifPresent(
                                 market -> sum.addHours(market.product().spec.productId(), loan.gpus, books.nowS, endS));
             }

@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.calx.finance.credit.ContractPledges;
+import org.calx.finance.credit.Covenants;
+import org.calx.finance.credit.Facility;
 import org.calx.finance.delivery.LeaseContract;
 import org.calx.finance.delivery.LeaseContracts;
 import org.calx.finance.delivery.Receivables;
 import org.calx.finance.delivery.Swap;
 import org.calx.finance.delivery.Swaps;
 import org.calx.finance.internal.standing.Commitments;
+import org.calx.finance.internal.standing.Standing;
 import org.calx.finance.state.Books;
 import org.calx.model.Side;
 import org.calx.service.Problem;
@@ -18,7 +21,10 @@ import org.calx.service.internal.facts.ComputeFacts.HoursQuery;
 import org.calx.service.internal.facts.ComputeFacts.LeaseRevenue;
 import org.calx.service.internal.facts.ComputeFacts.RevenueQuery;
 import org.calx.service.internal.facts.ComputeFacts.Revenues;
+import org.calx.service.internal.facts.EstateFacts.BookedHours;
 import org.calx.service.internal.facts.EstateFacts.EstateQuery;
+import org.calx.service.internal.facts.EstateFacts.Owed;
+import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
 import org.calx.service.internal.facts.FactClient;
 import org.calx.support.internal.due.DueWork;
 
@@ -61,7 +67,8 @@ public final class LeaseLink {
             answer.leases().stream().map(LeaseLink::stored).forEach(new LeaseContracts(books)::update);
             answer.estates().ifPresent(report -> {
                 report.sales().forEach(new Receivables(books)::update);
-                Commitments.replace(books, report.accounts());
+                Commitments.replace(books, report.accounts())
+                        .forEach((accountId, added) -> testLoans(books, accountId, added));
             });
             answer.readings().forEach(reading -> books.get(Swap.class, reading.id()).meteredGpuS = reading.gpuS());
             answer.claims().ifPresent(claims -> claims.forEach(new ContractPledges(books)::settle));
@@ -107,7 +114,31 @@ public final class LeaseLink {
                         books.sql.query(
                                 "SELECT DISTINCT account FROM document WHERE kind IN ('Title', 'Receivable', 'DefaultCase') AND is_open = ? ORDER BY account",
                                 row -> row.getInt(1),
-                                true))));
+                                true),
+                        Optional.of(limits(books)),
+                        Optional.of(shortfalls(books)))));
+    }
+
+    private static void testLoans(Books books, int accountId, List<BookedHours> added) {
+        books.owned(Facility.class, accountId).stream()
+                .filter(Facility::isOpen)
+                .forEach(loan -> new Covenants(books, loan).onBooked(added));
+    }
+
+    /** A limit holds from the request on, so that it is in place before a lender pays. */
+    private static List<PledgeLimit> limits(Books books) {
+        return books.open(Facility.class).stream()
+                .filter(loan -> loan.hasCrossDefault)
+                .map(loan -> new Covenants(books, loan).limit())
+                .toList();
+    }
+
+    private static List<Owed> shortfalls(Books books) {
+        return books.venue.obligations().declaredDefaults().stream()
+                .map(declared -> declared.accountId())
+                .distinct()
+                .map(accountId -> new Owed(accountId, Standing.defaultMicros(books, accountId)))
+                .toList();
     }
 
     private static List<DepositPayout> payouts(Books books) {

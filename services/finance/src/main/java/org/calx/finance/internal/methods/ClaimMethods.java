@@ -34,7 +34,9 @@ record ClaimMethods(Methods methods) {
                         none,
                         List.of(1L),
                         Optional.of(amount),
-                        Optional.of(Examples.TIME_S)),
+                        Optional.of(Examples.TIME_S),
+                        Optional.of(Examples.TIME_S),
+                        Optional.empty()),
                 (books, account, which) ->
                         ClaimRegister.of(books, account, which).list());
         DefaultView example = new DefaultView(

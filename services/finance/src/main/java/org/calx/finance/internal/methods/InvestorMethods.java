@@ -19,6 +19,7 @@ import org.calx.finance.api.Investing.OfferView;
 import org.calx.finance.api.Investing.RedeemUnits;
 import org.calx.finance.api.Investing.SellUnits;
 import org.calx.finance.fund.Funds;
+import org.calx.finance.internal.holdings.FundOrder;
 import org.calx.finance.internal.holdings.Interests;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.pool.Pools;
@@ -78,6 +79,13 @@ record InvestorMethods(Methods methods) {
                 NONE,
                 Examples.FUND,
                 (books, _, _) -> new Funds(books).list());
+        methods.list(
+                Access.READ,
+                "get_fund_orders",
+                "Lists the account's orders for new units that wait for the next NAV.",
+                NONE,
+                new FundOrder(1, "H100-2X", Examples.number("10000")),
+                (books, account, _) -> FundOrder.of(books, account));
         methods.command(
                 "create_units",
                 "Buys new units of a fund at the next settlement's NAV, corrected by the result of the trades for them.",

@@ -2,8 +2,10 @@ package org.calx.finance.internal.service;
 
 import java.util.List;
 import java.util.Map;
+import org.calx.finance.state.Document;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.Deals;
+import org.calx.service.internal.journal.Entry;
 import org.calx.service.store.Transaction;
 
 /** Gives the self-audit the deals' own figures. The service keeps no document in memory. */
@@ -16,5 +18,19 @@ public record AuditedDeals(FinanceService service) implements Deals {
     @Override
     public Map<String, Long> heldMicros(Transaction sql, DealId deal) {
         return service.within(sql, books -> new DealDocuments(books).heldMicros(deal));
+    }
+
+    @Override
+    public Map<String, Long> owedMicros(Transaction sql, DealId deal) {
+        return service.within(sql, books -> new DealDocuments(books)
+                .find(deal)
+                .filter(Document::isOpen)
+                .map(open -> Debts.recordedMicros(books, open))
+                .orElse(Map.of()));
+    }
+
+    @Override
+    public Map<String, Long> debtChangesMicros(Entry entry) {
+        return Debts.changesMicros(entry);
     }
 }

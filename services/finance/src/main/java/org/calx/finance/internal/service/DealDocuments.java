@@ -111,6 +111,8 @@ public record DealDocuments(Books books) {
     }
 
     private void addBalances(Posting opening, Document deal) {
+        Debts.recordedMicros(books, deal)
+                .forEach((name, micros) -> opening.charge(name, deal.accountId, micros, deal.counterparty));
         if (deal instanceof FxQuote quote && quote.cash.micros() == 0) {
             // Earlier releases kept no pot for a quote.
             opening.receive(Entry.OPENING, quote.accountId, new FxDesk(books).committedMicros(quote), quote.cash);

@@ -139,6 +139,7 @@ public final class FinanceService implements NettedService, LinkHost {
         books.save();
         if (books.hasChanged(Title.class)) {
             ledgerLink.onChange();
+            leaseLink.ifPresent(LeaseLink::prompt);
         }
         return result;
     }

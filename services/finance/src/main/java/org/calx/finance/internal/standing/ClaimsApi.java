@@ -38,7 +38,7 @@ public interface ClaimsApi {
     /** A claim on GPUs, their hours or their rent, or for lent units. */
     record RegisteredClaim(
             @Field(
-                    "1 for hours, 2 for sold rent, 3 for pledges. A lower number comes first, and stays when the GPUs are sold for a higher one.")
+                    "1 for hours, 2 for sold rent, 3 for pledges. A lower number stays when the GPUs are sold for a higher one. A claim that is later than a loan takes only the value that the loan does not need.")
             int rank,
 
             @Field("What it is.") ClaimKind kind,
@@ -59,7 +59,13 @@ public interface ClaimsApi {
             Optional<BigDecimal> amount,
 
             @Field(value = "When its hours end, or its units are due.", unit = "s")
-            Optional<Long> endS) {}
+            Optional<Long> endS,
+
+            @Field(value = "When it entered the register; absent if that is not recorded.", unit = "s")
+            Optional<Long> sinceS,
+
+            @Field("For a pledge: the index that values its GPUs for its whole life.")
+            Optional<String> index) {}
 
     /** How far a default has come. The first two are open. */
     enum DefaultStage {

@@ -1,11 +1,10 @@
 package org.calx.acceptance.simulator.venue.rent;
 
-import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.finance.delivery.LeaseContract;
-import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.internal.state.DamagesTest;
@@ -13,14 +12,16 @@ import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
 import org.calx.grid.internal.state.Tender;
 import org.calx.grid.state.Account;
+import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
+import org.calx.view.Detail;
+import org.calx.view.VenueMirror;
 
 /** What the parties to a firm contract pay each other beside rent and credits. */
 record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContract contract) {
     private static final long REPLACEMENT_COST_PERCENT = 2;
-    private static final int MIN_RIVALS = 2;
 
-    /** After a default the loser on the unpaid months pays. A defaulter's gain is less the cost of finding a replacement. */
+    /** A defaulter pays the loss on the unpaid months. A gain on the curve pays at most its debt to the clearing house. */
     void expectCloseOut() {
         ContractTerms terms = new ContractTerms(commit, before);
         FirmContract.Month last = before.months.stream()
@@ -41,14 +42,19 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                             terms.sum(FirmContract.Month::isUnpaid, terms::rentMicros), REPLACEMENT_COST_PERCENT));
             if (contract.damagesTest != null) {
                 commit.requireEqual("grid.close_out", contract, contract.damagesTest.lossMicros, lossMicros);
+                boolean isDeclared = commit.store.account(contract.party(defaulter).accountId).closeOut != null;
                 commit.requireEqual(
-                        "grid.close_out", contract, contract.damagesTest.depositMicros, terms.depositMicros(defaulter));
+                        "grid.close_out",
+                        contract,
+                        contract.damagesTest.depositMicros,
+                        isDeclared ? 0 : terms.depositMicros(defaulter));
             }
         }
     }
 
     private void expectCloseOut(ContractSide defaulter, long lossMicros, long replacementMicros) {
-        long micros = lossMicros > 0 ? lossMicros : Math.max(0, -lossMicros - replacementMicros);
+        long micros =
+                lossMicros > 0 ? lossMicros : marginGainMicros(defaulter, Math.max(0, -lossMicros - replacementMicros));
         boolean buyerPays = defaulter == (lossMicros > 0 ? ContractSide.BUYER : ContractSide.PROVIDER);
         if (buyerPays) {
             long securedMicros = before.buyer.heldMicros + ContractTerms.guaranteedMicros(before.buyer);
@@ -61,6 +67,30 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 buyerPays ? contract.accountId : contract.provider.accountId,
                 buyerPays ? contract.provider.accountId : contract.accountId,
                 micros);
+    }
+
+    /** Returns the gain that was paid at once, up to what the log shows the defaulter to owe the clearing house. */
+    private long marginGainMicros(ContractSide defaulter, long gainMicros) {
+        long paidMicros = GridStore.sumMicros(commit.entries(GridEntryType.CLOSE_OUT, contract), _ -> true);
+        if (paidMicros == 0) {
+            return 0;
+        }
+        VenueMirror venue = new VenueMirror(Detail.ACCOUNTS);
+        commit.world
+                .venue()
+                .events()
+                .forEach(
+                        each -> venue.onEvent(each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event()));
+        FirmContract.Party party = before.party(defaulter);
+        long waterfallMicros = venue.obligations().declaredDefaults().stream()
+                .filter(row -> row.accountId() == party.accountId)
+                .mapToLong(row -> row.unrecoveredMicros())
+                .sum();
+        long debtMicros = waterfallMicros
+                - venue.accounts()
+                        .get(party.accountId)
+                        .equityMicros(Currency.valueOf(commit.world.setup().currency()));
+        return Math.clamp(debtMicros, 0, Math.min(paidMicros, gainMicros));
     }
 
     /** A payment to a declared defaulter first cancels what that owes the payer. */
@@ -77,58 +107,51 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 nets ? Math.min(dueMicros, micros + estate.debtsMicros.getOrDefault(payerId, 0L)) : 0);
     }
 
-    /** The best independent answer to a replacement tender corrects the damages. The defaulter's own can only prevent a rise. */
+    /** A signed replacement sets the damages, up to the deposit above the curve. It also confirms a gain, as far as creditors lack it. */
     void expectCorrection() {
         DamagesTest test = contract.damagesTest;
-        if (before.damagesTest == null || test.tenderId == 0) {
+        if (before.damagesTest == null
+                || before.damagesTest.correctionMicros != null
+                || test.correctionMicros == null) {
             return;
         }
         Tender tender = commit.store.tenders.get(test.tenderId);
-        if (before.damagesTest.neutralMicros == null && test.neutralMicros != null) {
-            long curveMicros = tender.terms.pricing() == ContractPricing.FIXED
-                    ? new ContractTerms(commit, contract).meanCurveMicros(tender.terms.startS())
-                    : 0;
-            commit.requireEqual(
-                    "grid.close_out_correction", contract, test.neutralMicros, curveMicros + contract.basisMicros);
-        }
-        if (before.damagesTest.correctionMicros != null || test.correctionMicros == null) {
+        if (tender.acceptedAnswerId == 0) {
             return;
         }
+        ContractTerms terms = new ContractTerms(commit, contract);
+        Predicate<FirmContract.Month> isCancelled = month -> month.leaseId == 0;
+        FirmContract signed = commit.store.contracts.get(tender.contractId);
+        long riseMicros =
+                Hours.costMicros(signed.priceMicros - contract.priceMicros, terms.sum(isCancelled, terms::unitS));
+        long lossMicros = tender.isSale ? -riseMicros : riseMicros;
+        long chargedMicros = Math.max(0, test.lossMicros);
+        long micros = Math.clamp(lossMicros, 0, chargedMicros + test.depositMicros) - chargedMicros;
+
         FirmContract.Party defaulter = contract.party(contract.defaulter);
-        List<Tender.Answer> rivals = tender.answers.stream()
-                .filter(answer -> answer.providerId() != defaulter.accountId)
-                .toList();
-        long micros = changeMicros(tender, rivals);
+        Account account = commit.store.accounts.before(defaulter.accountId);
         if (micros < 0) {
-            long unpaidMicros = commit.store.account(defaulter.accountId).owedMicros
-                    + defaulter.titles.values().stream()
-                            .mapToLong(titles -> titles.claimedMicros)
-                            .sum();
-            micros = Math.min(0, micros + unpaidMicros);
-        } else {
-            boolean isContested = tender.acceptedAnswerId != 0
-                    && rivals.stream().map(this::party).distinct().count() >= MIN_RIVALS;
-            micros = isContested ? Math.clamp(changeMicros(tender, tender.answers), 0, test.depositMicros) : 0;
+            long filedMicros =
+                    account.closeOut == null ? 0 : account.closeOut.debtsMicros.getOrDefault(tender.accountId, 0L);
+            long byTitlesMicros = defaulter.titles.values().stream()
+                    .mapToLong(titles -> titles.claimedMicros)
+                    .sum();
+            micros = Math.min(0, micros + account.owedMicros + filedMicros + byTitlesMicros);
+        }
+        if (account.closeOut != null) {
+            long costMicros =
+                    ContractTerms.percent(terms.sum(isCancelled, terms::rentMicros), REPLACEMENT_COST_PERCENT);
+            long gainMicros = Math.clamp(
+                    Math.min(-lossMicros, -test.lossMicros) - costMicros - test.paidGainMicros,
+                    0,
+                    account.closeOut.shortfallMicros);
+            long soldMicros = tender.isSale
+                    ? 0
+                    : sales.investors.expectProceeds(
+                            sale(GridEntryType.CLOSE_OUT_CORRECTION, gainMicros, commit.nowS), gainMicros);
+            micros -= gainMicros - soldMicros;
         }
         expectFromBuyer(GridEntryType.CLOSE_OUT_CORRECTION, tender.isSale ? micros : -micros);
-    }
-
-    private String party(Tender.Answer answer) {
-        String group = commit.store.account(answer.providerId()).group;
-        return group.isEmpty() ? "account " + answer.providerId() : group;
-    }
-
-    /** By how much the best of some answers would change the damages. */
-    private long changeMicros(Tender tender, List<Tender.Answer> answers) {
-        DamagesTest test = contract.damagesTest;
-        ContractTerms terms = new ContractTerms(commit, contract);
-        long hourlyMicros = answers.stream()
-                .mapToLong(answer -> (answer.priceMicros() - test.neutralMicros) * (tender.isSale ? -1 : 1))
-                .min()
-                .orElse(0);
-        long micros =
-                Hours.costMicros(hourlyMicros, terms.sum(month -> month.startS >= tender.terms.startS(), terms::unitS));
-        return Math.max(0, test.lossMicros + micros) - Math.max(0, test.lossMicros);
     }
 
     /** The provider's deposit pays the arrears that the finance service has set against it, and no more than the rent that was sold. */

@@ -93,14 +93,11 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
         }
         DamagesTest test = contract.damagesTest;
         boolean mayBeCorrected = test != null
-                && contract.isTendered()
+                && side == contract.defaulter
                 && test.isPending(commit.nowS, contract.months.getLast().startS)
-                && Stream.of(contract.buyer, contract.provider)
-                        .allMatch(party -> commit.store.account(party.accountId).closeOut == null);
+                && commit.store.account(contract.party(side).accountId).closeOut == null;
         long micros = Math.max(0, terms().ownCashMicros(side));
-        return mayBeCorrected
-                ? Math.max(micros, side == contract.defaulter ? test.depositMicros : test.lossMicros)
-                : micros;
+        return mayBeCorrected ? Math.max(micros, test.depositMicros) : micros;
     }
 
     private void checkGuarantees(FirmContract.Party old, FirmContract.Party party) {
@@ -128,6 +125,7 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
                 .flatMap(entry -> entry.legs().stream())
                 .filter(leg -> !"security".equals(leg.from().name())
                         && !"set_off".equals(leg.purpose())
+                        && !leg.from().equals(leg.to())
                         && commit.payerId(GridDeals.of(contract), leg.from()) == party.accountId)
                 .forEach(leg -> {
                     long leftMicros = party.heldMicros
