@@ -49,7 +49,7 @@ const en = {
   terminate: 'Terminate',
   testDamages: 'Test the damages',
   aboutTest:
-    'Posts a tender for the remaining months. Its best answer can lower or raise the damages. It cannot be cancelled.',
+    'Posts a tender for the remaining months. It cannot be cancelled. If it is signed, its price sets the damages.',
   testBy: 'Damages can be tested until',
   correction: 'Change by the replacement tender',
   replaces: 'Replacement tender. Answers bind, and the best can be signed, from',
@@ -105,7 +105,7 @@ const zh: typeof en = {
   pay: '立即支付',
   terminate: '终止',
   testDamages: '检验赔偿金额',
-  aboutTest: '为剩余月份发布招标。最优报价可能降低或提高赔偿金额。发布后不可撤回。',
+  aboutTest: '为剩余月份发布招标。如果签约，将按其价格确定赔偿金额。发布后不可撤回。',
   testBy: '申请检验赔偿金额的期限',
   correction: '替代招标后的赔偿调整',
   replaces: '替代招标。报价锁定并可与最优报价签约的时间：',

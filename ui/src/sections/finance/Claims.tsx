@@ -13,6 +13,8 @@ interface RegisteredClaim extends Claim {
   in_force: boolean;
   amount?: number;
   end_s?: number;
+  since_s?: number;
+  index?: string;
 }
 
 interface Default {
@@ -27,18 +29,20 @@ interface Subject {
   of?: { loan_id: number } | { receivable_id: number };
 }
 
-/** The register of claims on some GPUs. */
+/** The register of claims on some GPUs, oldest first. */
 export function Claims({ of }: Subject) {
   const { t, money } = useFinance();
+  const answer = usePolled<RegisteredClaim[]>('private/finance.get_claims', of ?? {});
+  const value = answer.value && [...answer.value].sort((a, b) => (a.since_s ?? 0) - (b.since_s ?? 0));
   return (
     <Listing
       title="claims"
       empty="noClaims"
-      answer={usePolled<RegisteredClaim[]>('private/finance.get_claims', of ?? {})}
+      answer={value ? { ...answer, value } : answer}
       rowKey={(row) => JSON.stringify(row)}
       columns={{
-        debt: (row) => `${t[row.kind]} ${row.id ?? ''}`,
-        rank: (row) => row.rank,
+        debt: (row) => `${t[row.kind]} ${row.id ?? ''}${row.index ? ` (${row.index})` : ''}`,
+        time: (row) => <Time s={row.since_s} />,
         state: (row) => <State of={row.in_force ? 'active' : 'offered'} />,
         amount: (row) => money(row.amount),
         lastDay: (row) => <Time s={row.end_s} dateOnly />,

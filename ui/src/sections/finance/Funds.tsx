@@ -65,6 +65,7 @@ export function Funds() {
       {signedIn ? (
         <>
           <Holdings symbols={symbols} navOf={navOf} />
+          <FundOrders />
           <UnitMarket symbols={symbols} navOf={navOf} />
           <UnitLoans symbols={symbols} />
         </>
@@ -72,6 +73,23 @@ export function Funds() {
         <SignInFirst>{t.signInToInvest}</SignInFirst>
       )}
     </>
+  );
+}
+
+/** The account's cash that waits for the next NAV, if there is any. */
+function FundOrders() {
+  const { money } = useFinance();
+  const answer = usePolled<{ id: number; symbol: string; amount: number }[]>('private/finance.get_fund_orders');
+  if (!answer.value?.length) return null;
+  return (
+    <Listing
+      title="investing"
+      empty="noFunds"
+      answer={answer}
+      rowKey={(row) => String(row.id)}
+      deal={(row) => ({ kind: 'fund_order', number: row.id })}
+      columns={{ id: (row) => row.id, symbol: (row) => row.symbol, amount: (row) => money(row.amount) }}
+    />
   );
 }
 

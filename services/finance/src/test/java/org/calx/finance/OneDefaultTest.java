@@ -194,12 +194,12 @@ class OneDefaultTest extends VenueTestBase {
         assertThat(seenBy(BORROWER).stage()).isEqualTo(DefaultStage.ENDED);
     }
 
-    /** The curve shows 134,400, and 2 % of the cancelled rent are 6,720. The futures lose 730 a lot, of which cash and deposit pay 103,600. */
+    /** The curve shows 134,400, and 2 % of the cancelled rent are 6,720. The futures lose 219,000, of which cash and deposit pay 170,800. */
     @ParameterizedTest
-    @CsvSource({"300, 3.00, 60480", "300, 2.50, 0", "200, 3.50, 42400"})
-    void creditorsGetTheGainThatASignedReplacementConfirmsAndThatTheyLack(int lots, String price, long gain) {
-        venue.order(MAKER, FEBRUARY, Side.BUY, 250, lots);
-        venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, lots);
+    @CsvSource({"2.80, 33600", "3.50, 48200"})
+    void creditorsGetTheGainThatASignedReplacementConfirmsAndThatTheyLack(String price, long gain) {
+        venue.order(MAKER, FEBRUARY, Side.BUY, 250, 300);
+        venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, 300);
         venue.drain(CUSTOMER, 70_000);
         fix(350);
         declare(CUSTOMER, false);
@@ -220,15 +220,15 @@ class OneDefaultTest extends VenueTestBase {
     @Test
     void aContractThatCountsAsMarginPaysOnlyTheDebtToTheClearingHouse() {
         venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
-        venue.order(MAKER, FEBRUARY, Side.BUY, 250, 200);
-        venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, 200);
+        venue.order(MAKER, FEBRUARY, Side.BUY, 250, 300);
+        venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, 300);
         venue.drain(CUSTOMER, 70_000);
         fix(350);
         declare(CUSTOMER, false);
 
         assertThat(contract().get("damages").decimalValue())
-                .as("146,000, less 70,000 and the deposit of 33,600")
-                .isEqualByComparingTo("42400");
+                .as("219,000, less 70,000 and the deposit of 100,800")
+                .isEqualByComparingTo("48200");
         assertThat(venue.mirror.accounts().get(CUSTOMER).equityMicros(Currency.USD))
                 .isZero();
     }

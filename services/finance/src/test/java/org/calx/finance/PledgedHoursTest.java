@@ -46,9 +46,9 @@ class PledgedHoursTest extends VenueTestBase {
         return answer;
     }
 
-    private void list(int nodes, String price) {
+    private void list(int addedNodes, String price) {
         venue.cluster.offer(
-                nodes,
+                addedNodes,
                 GradeClass.A,
                 BigDecimal.ONE,
                 new Price("H100", new BigDecimal(price), false, Optional.empty(), 0));
@@ -83,7 +83,7 @@ class PledgedHoursTest extends VenueTestBase {
     @Test
     void noWayOfLettingTakesTheValueThatTheLoanNeeds() {
         venue.grid.restart();
-        list(1, "0.01");
+        list(0, "0.01");
         String window = "'model': 'H100', 'hours': 700, 'start_s': " + startS;
 
         assertThatThrownBy(() -> sign("fixed", "0.01")).hasMessageContaining(NO_ROOM);
@@ -110,7 +110,7 @@ class PledgedHoursTest extends VenueTestBase {
 
     @Test
     void discountsAddUpUntilTheLoanIsRepaid() {
-        list(1, "0.01");
+        list(0, "0.01");
         // 3,200 GPU-hours lose about 6,700.
         rent(startS, 400);
         assertThatThrownBy(() -> rent(startS + 400 * HOUR_S, 400)).hasMessageContaining("no cluster");
@@ -122,7 +122,7 @@ class PledgedHoursTest extends VenueTestBase {
 
     @Test
     void aShortRentalAndAFairContractPassWithoutRoomAndTheLenderHearsOfTheBreach() {
-        list(1, "0.01");
+        list(0, "0.01");
         // 5,760 GPU-hours lose about 12,200.
         rent(venue.nowS, 720);
         venue.minute();
@@ -135,7 +135,7 @@ class PledgedHoursTest extends VenueTestBase {
 
     @Test
     void cheapHoursGoToAFreeNodeAndDoNotMoveBack() {
-        list(2, "0.01");
+        list(1, "0.01");
         JsonNode leaseId = rent(venue.nowS, 2_000).get("lease_id");
         venue.cluster.set("n2", NodeState.FAILED);
         venue.cluster.tick();

@@ -88,7 +88,7 @@ final class Venue implements AutoCloseable {
     /** Null unless the venue has joined one. */
     HostedService consortium;
 
-    private final HostedService grid;
+    final HostedService grid;
     private final ExchangeClient gateway = clocked.exchange.client(GATEWAY, 1);
     private final EventFeed feed = clocked.exchange.feed(0);
     private int requests;
