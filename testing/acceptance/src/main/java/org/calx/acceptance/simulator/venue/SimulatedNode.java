@@ -2,10 +2,9 @@ package org.calx.acceptance.simulator.venue;
 
 import java.net.URI;
 import java.security.MessageDigest;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +42,8 @@ final class SimulatedNode implements LogTransport {
     /** An entry of the log: a command, a timer or a new term. */
     interface Entry extends Consumer<ReplicatedExchange> {}
 
+    private record Sent(String part, byte[] command) {}
+
     private final Scheduler scheduler;
     private final Faults faults;
     private final MessageDigest digest;
@@ -52,7 +53,7 @@ final class SimulatedNode implements LogTransport {
     /** The batch of each event. */
     private final List<byte[]> batches = new ArrayList<>();
 
-    private final Deque<byte[]> ingress = new ArrayDeque<>();
+    private final List<Sent> ingress = new ArrayList<>();
     private final EventDecoder decoder = new EventDecoder();
     private Wakeups wakeups;
     private ReplicatedExchange exchange;
@@ -61,6 +62,7 @@ final class SimulatedNode implements LogTransport {
     private long changedNs;
     private long renewedNs;
     private boolean extendsCountdowns;
+    private boolean isAfterSkip;
 
     SimulatedNode(Machine machine, MessageDigest digest) {
         scheduler = machine.scheduler;
@@ -102,8 +104,13 @@ final class SimulatedNode implements LogTransport {
         if (exchange.nextTimerNs() <= nowNs) {
             append(core -> core.onTimer(nowNs));
         }
+        if (isAfterSkip && !ingress.isEmpty()) {
+            // A service whose report overtook the gateway's would take the skipped time for the gateway's outage.
+            ingress.sort(Comparator.comparing(sent -> !sent.part.startsWith("gateway")));
+            isAfterSkip = false;
+        }
         while (!ingress.isEmpty()) {
-            byte[] command = ingress.removeFirst();
+            byte[] command = ingress.removeFirst().command;
             append(core -> core.onMessage(nowNs, new UnsafeBuffer(command), 0, command.length));
         }
         if (events.size() > before) {
@@ -166,6 +173,7 @@ final class SimulatedNode implements LogTransport {
      * gone on, so the core then extends countdowns, as after an election. Otherwise the skip ends at its next deadline.
      */
     long beforeSkip(long wantedNs) {
+        isAfterSkip = true;
         extendsCountdowns = scheduler.nowNs() - renewedNs < MAX_RENEWAL_NS;
         return exchange == null || extendsCountdowns
                 ? wantedNs
@@ -240,7 +248,7 @@ final class SimulatedNode implements LogTransport {
             }
             byte[] command = new byte[length];
             buffer.getBytes(offset, command);
-            ingress.addAll(Collections.nCopies(fate == Faults.Fate.REPEAT ? 2 : 1, command));
+            ingress.addAll(Collections.nCopies(fate == Faults.Fate.REPEAT ? 2 : 1, new Sent(sender.name(), command)));
             return true;
         }
 
