@@ -145,7 +145,9 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     /** Stops the job, which leaves its lease once its checkpoint is in. */
     void stop(Lease lease) {
         leases.cut(lease, Math.clamp(grid.nowS(), lease.startS, lease.endS));
-        leave(lease);
+        if (!leave(lease)) {
+            leases.settlement.releaseSurplus(lease);
+        }
     }
 
     /** Returns false while the job's checkpoint is awaited. */

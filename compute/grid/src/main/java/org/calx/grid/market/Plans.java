@@ -92,7 +92,10 @@ public final class Plans {
                 .toList();
     }
 
-    /** The cluster's plan, unless the agent has it. The revision is its digest, and so survives a restart. */
+    /**
+     * Returns the cluster's plan, unless the agent has it. The revision is a digest of the plan. It also changes with each start
+     * of the service, so that the agent sends again any usage that the store has lost.
+     */
     public Update update(Cluster cluster, long knownRevision) {
         long nowS = grid.nowS();
         List<Lease> gone = cluster.leases.stream()
@@ -104,11 +107,14 @@ public final class Plans {
                 || lease.placements.stream()
                         .noneMatch(placement -> placement.clusterId == cluster.id
                                 && Math.max(placement.completeS, placement.fromS) < placement.toS));
+        List<Drawing.DrawnSlot> draws = draws(cluster);
+        // A workload runs on through an outage of the venue, so its agent must know all the hours that pay for it.
+        Set<Long> drawnPlaces = draws.stream().map(Drawing.DrawnSlot::leaseId).collect(Collectors.toSet());
         Map<Long, List<Lease>> places = cluster.leases.stream()
                 .filter(lease -> lease.isLive()
                         && lease.origin != Lease.Origin.AUCTION
                         && lease.preemptedS == 0
-                        && lease.placeStartS() <= nowS + Lifecycle.LEAD_S)
+                        && (lease.placeStartS() <= nowS + Lifecycle.LEAD_S || drawnPlaces.contains(lease.place())))
                 // A later part that was resold whole must not take its place's running hours with it.
                 .filter(lease -> lease.startS < lease.endS || lease.startS <= nowS)
                 .sorted(Comparator.comparingLong(lease -> lease.startS))
@@ -135,7 +141,7 @@ public final class Plans {
         long revision = 1
                 + Long.parseLong(
                         Digests.hex(plan + " " + stamps(0, leases)
-                                + grid.runtime.gaps().lastLossNs() + draws(cluster)),
+                                + grid.runtime.gaps().historyId() + draws),
                         0,
                         DIGITS,
                         16);

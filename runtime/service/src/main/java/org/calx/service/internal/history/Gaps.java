@@ -137,9 +137,9 @@ public final class Gaps {
         sql.skipNumbersThrough(GapRules.lastDealNumber(lossNs));
     }
 
-    /** When the service went on after its last loss, in nanoseconds since 1970-01-01; 0 without one. */
-    public long lastLossNs() {
-        return lastLossNs;
+    /** Returns a text that changes whenever the store may have lost commits. A loss of seconds can leave no trace in the log. */
+    public String historyId() {
+        return takeoverEvent + "/" + lastLossNs;
     }
 
     /** Call it in each cycle in which the service works, before the service. */
