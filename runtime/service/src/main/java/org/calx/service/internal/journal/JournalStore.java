@@ -3,9 +3,13 @@ package org.calx.service.internal.journal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.calx.model.Currency;
 import org.calx.service.store.Transaction;
 
@@ -18,8 +22,8 @@ public record JournalStore(Transaction sql) {
         CREATE TABLE calx_leg (entry BIGINT NOT NULL, line INTEGER NOT NULL, purpose TEXT NOT NULL, micros BIGINT NOT NULL,
             from_account INTEGER NOT NULL, from_pocket TEXT NOT NULL, from_kind TEXT, from_number BIGINT,
             to_account INTEGER NOT NULL, to_pocket TEXT NOT NULL, to_kind TEXT, to_number BIGINT, PRIMARY KEY (entry, line));
-        CREATE TABLE calx_deal_entry (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, entry BIGINT NOT NULL,
-            PRIMARY KEY (deal_kind, deal_number, entry));
+        CREATE TABLE calx_deal_entry (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, account INTEGER NOT NULL, entry BIGINT NOT NULL,
+            PRIMARY KEY (deal_kind, deal_number, account, entry));
         CREATE TABLE calx_pocket (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, name TEXT NOT NULL, account INTEGER NOT NULL,
             currency TEXT NOT NULL, micros BIGINT NOT NULL, PRIMARY KEY (deal_kind, deal_number, name, account, currency));
         CREATE INDEX calx_pocket_account ON calx_pocket (account);
@@ -27,8 +31,9 @@ public record JournalStore(Transaction sql) {
         """;
 
     private static final String OF_DEAL = "deal_kind = ? AND deal_number = ?";
-    private static final String NEWEST = "id IN (SELECT entry FROM calx_deal_entry d WHERE " + OF_DEAL
-            + " AND entry < ? %s ORDER BY entry DESC LIMIT ?) ORDER BY id DESC";
+
+    /** A deal's entries are listed under each account in their legs, and all of them under this number. */
+    private static final int ALL_ACCOUNTS = -1;
 
     /** Returns whether the service has posted no entry yet. */
     public boolean isEmpty() {
@@ -44,23 +49,39 @@ public record JournalStore(Transaction sql) {
     public List<PostedEntry> of(DealId deal, long afterId, int maxCount) {
         return select(
                 "id IN (SELECT entry FROM calx_deal_entry WHERE " + OF_DEAL
-                        + " AND entry > ? ORDER BY entry LIMIT ?) ORDER BY id",
+                        + " AND account = ? AND entry > ? ORDER BY entry LIMIT ?) ORDER BY id",
                 deal.kind(),
                 deal.number(),
+                ALL_ACCOUNTS,
                 afterId,
                 maxCount);
     }
 
     /** Returns a deal's entries before an id, newest first. */
     List<PostedEntry> before(DealId deal, long beforeId, int maxCount) {
-        return select(NEWEST.formatted(""), deal.kind(), deal.number(), beforeId, maxCount);
+        return newest(deal, ALL_ACCOUNTS, beforeId, maxCount);
     }
 
     /** Returns a deal's entries before an id that have a leg of either of two accounts, newest first. */
     List<PostedEntry> before(DealId deal, int accountId, int proxyId, long beforeId, int maxCount) {
-        String hasLeg =
-                "AND EXISTS (SELECT 1 FROM calx_leg l WHERE l.entry = d.entry AND (? IN (from_account, to_account) OR ? IN (from_account, to_account)))";
-        return select(NEWEST.formatted(hasLeg), deal.kind(), deal.number(), beforeId, accountId, proxyId, maxCount);
+        return Stream.of(accountId, proxyId)
+                .distinct()
+                .flatMap(party -> newest(deal, party, beforeId, maxCount).stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(PostedEntry::id).reversed())
+                .limit(maxCount)
+                .toList();
+    }
+
+    private List<PostedEntry> newest(DealId deal, int accountId, long beforeId, int maxCount) {
+        return select(
+                "id IN (SELECT entry FROM calx_deal_entry WHERE " + OF_DEAL
+                        + " AND account = ? AND entry < ? ORDER BY entry DESC LIMIT ?) ORDER BY id DESC",
+                deal.kind(),
+                deal.number(),
+                accountId,
+                beforeId,
+                maxCount);
     }
 
     /** Returns the micros in each pocket of a deal that is not empty. */
@@ -125,7 +146,7 @@ public record JournalStore(Transaction sql) {
                 period.toS(),
                 period.quantity(),
                 entry.currency().name());
-        addToDeal(entry.deal(), id);
+        addToDeal(entry.deal(), id, entry.legs());
         Map<Pocket, Long> changesMicros = new LinkedHashMap<>();
         for (int line = 0; line < entry.legs().size(); line++) {
             Leg leg = entry.legs().get(line);
@@ -137,18 +158,26 @@ public record JournalStore(Transaction sql) {
         changesMicros.forEach((pocket, micros) -> {
             changeBalance(pocket, entry.currency(), micros);
             if (!pocket.deal().equals(entry.deal())) {
-                addToDeal(pocket.deal(), id);
+                addToDeal(pocket.deal(), id, entry.legs());
             }
         });
         return new PostedEntry(id, timeS, entry);
     }
 
-    private void addToDeal(DealId deal, long entryId) {
-        sql.update(
-                "INSERT INTO calx_deal_entry VALUES (?, ?, ?) ON CONFLICT DO NOTHING",
-                deal.kind(),
-                deal.number(),
-                entryId);
+    private void addToDeal(DealId deal, long entryId, List<Leg> legs) {
+        Set<Integer> accountIds = new TreeSet<>(Set.of(ALL_ACCOUNTS));
+        for (Leg leg : legs) {
+            accountIds.add(leg.from().accountId());
+            accountIds.add(leg.to().accountId());
+        }
+        for (int accountId : accountIds) {
+            sql.update(
+                    "INSERT INTO calx_deal_entry VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING",
+                    deal.kind(),
+                    deal.number(),
+                    accountId,
+                    entryId);
+        }
     }
 
     private void insertLeg(long entryId, int line, Leg leg) {
