@@ -13,6 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.state.Amounts;
@@ -86,6 +87,34 @@ class LeaseAuditTest {
         ((GridService) market.grid.service).close();
         market.restart();
         assertThat(lease().greenWh).isEqualTo(3);
+    }
+
+    @Test
+    void aCrashLosesNoUnmarkedChangeOfADocumentThatWasNotLookedUp() {
+        market.cluster(SELLER, 50, "2.00", 0);
+        List<Consumer<Lease>> changes = List.of(
+                lease -> lease.greenWh = 7,
+                lease -> lease.isShared = !lease.isShared,
+                lease -> lease.maxPriceMicros = 3_000_000L,
+                lease -> lease.use.failedPurchaseS = 5,
+                lease -> lease.transferRequests.put(BOB, "first"),
+                lease -> lease.transferRequests.put(BOB, "second"),
+                lease -> lease.jobsWithSecrets.add(1L),
+                lease -> lease.jobsWithSecrets.set(0, 2L),
+                lease -> lease.jobsWithSecrets.clear(),
+                lease -> lease.placements.getFirst().usage.set(market.nowS, market.nowS + 1, 8));
+        for (Consumer<Lease> change : changes) {
+            Lease lease = lease();
+            grid().transact(() -> {
+                change.accept(lease);
+                return grid().changed(grid().account(BOB));
+            });
+            String expected = ApiJson.MAPPER.writeValueAsString(lease);
+
+            market.restart();
+
+            assertThat(ApiJson.MAPPER.writeValueAsString(lease())).isEqualTo(expected);
+        }
     }
 
     @Test

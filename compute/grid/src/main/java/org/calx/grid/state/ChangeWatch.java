@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Finds the documents that were changed without being marked, so that they are stored all the same.
+ * Finds the documents that were changed without being marked, so that the commit stores them too.
  *
- * <p>Comparing every document at every commit would take too long. So a transaction compares those that it has looked up, one that writes
- * compares a few more in turn, and the audit and the shutdown compare all.
+ * <p>Every transaction compares the documents that it has looked up. One that writes also sweeps the open documents: all of them in a small
+ * market, and the next ones in turn in a large market. A comparison takes about a microsecond.
  */
 final class ChangeWatch {
-    private static final int MAX_LOOKED_UP = 16;
-    private static final int OTHERS_PER_COMMIT = 4;
+    private static final int MAX_LOOKED_UP = 128;
+    private static final int MAX_SWEPT = 256;
 
     private final List<Table<?>> tables;
     private final Set<Document> marked;
     private final Map<Document, Table<?>> watched = new LinkedHashMap<>();
-    private final Deque<Map.Entry<Table<?>, Long>> inTurn = new ArrayDeque<>();
+    private final Deque<Document> unswept = new ArrayDeque<>();
 
     /**
      * Watches the documents of these tables.
@@ -32,43 +32,46 @@ final class ChangeWatch {
         this.marked = marked;
     }
 
-    /** Takes a document that the open transaction has looked up, and returns whether it will be compared. */
-    boolean onLookUp(Table<?> table, Document document) {
-        if (watched.size() < MAX_LOOKED_UP) {
+    /** Takes a document that the open transaction has looked up. No sweep reaches a closed one, so those have no limit. */
+    void onLookUp(Table<?> table, Document document) {
+        if (watched.size() < MAX_LOOKED_UP || !document.isOpen()) {
             watched.put(document, table);
         }
-        return watched.containsKey(document);
     }
 
     /** Marks the changed documents among those that this transaction compares. */
-    void beforeCommit() {
-        if (!marked.isEmpty()) {
-            watchNext();
+    void beforeCommit(boolean isWriting) {
+        if (isWriting || !marked.isEmpty()) {
+            sweep();
         }
         unmarkedChanges().forEach(document -> watched.get(document).markLate(document));
     }
 
-    /** Returns the compared documents that differ from their stored form and are not marked. */
-    List<Document> unmarkedChanges() {
-        return watched.keySet().stream()
-                .filter(document ->
-                        !marked.contains(document) && watched.get(document).isUnsaved(document))
-                .toList();
+    /** Returns whether a failed transaction has left memory different from the store. */
+    boolean needsReload() {
+        sweep();
+        return !marked.isEmpty() || !unmarkedChanges().isEmpty();
     }
 
     void afterTransaction() {
         watched.clear();
     }
 
-    private void watchNext() {
-        if (inTurn.isEmpty()) {
-            tables.forEach(table -> table.open().forEach(document -> inTurn.add(Map.entry(table, document.id))));
+    private List<Document> unmarkedChanges() {
+        return watched.keySet().stream()
+                .filter(document ->
+                        !marked.contains(document) && watched.get(document).isUnsaved(document))
+                .toList();
+    }
+
+    private void sweep() {
+        if (unswept.isEmpty()) {
+            tables.forEach(table -> unswept.addAll(table.open()));
         }
-        for (int left = Math.min(OTHERS_PER_COMMIT, inTurn.size()); left > 0; left--) {
-            Map.Entry<Table<?>, Long> next = inTurn.removeFirst();
-            Document document = next.getKey().get(next.getValue());
-            if (document != null) {
-                watched.put(document, next.getKey());
+        for (int left = Math.min(MAX_SWEPT, unswept.size()); left > 0; left--) {
+            Document document = unswept.removeFirst();
+            if (!document.matchesSnapshot()) {
+                tables.stream().filter(table -> table.holds(document)).forEach(table -> watched.put(document, table));
             }
         }
     }

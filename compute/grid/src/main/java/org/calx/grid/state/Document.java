@@ -2,6 +2,7 @@ package org.calx.grid.state;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import org.calx.grid.internal.state.Owners;
+import org.calx.service.internal.changes.FieldSnapshot;
 
 /** An entity that is stored as JSON of its public fields. Call {@link Grid#changed} before changing one. */
 @JsonAutoDetect(getterVisibility = JsonAutoDetect.Visibility.NONE, isGetterVisibility = JsonAutoDetect.Visibility.NONE)
@@ -32,8 +33,12 @@ public abstract class Document {
     /** The checksum of its row, as it was read or written. */
     transient long rowChecksum;
 
-    /** The checksum of its fields at that time. It differs from the row's if an earlier release wrote that. */
-    transient long fieldsChecksum;
+    /** Its fields when its row was read or written; null until it is first stored. */
+    transient FieldSnapshot snapshot;
+
+    boolean matchesSnapshot() {
+        return snapshot != null && snapshot.isUnchanged();
+    }
 
     /** Whether it is still needed in memory. */
     public boolean isOpen() {

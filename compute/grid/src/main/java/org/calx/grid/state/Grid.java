@@ -221,15 +221,14 @@ public final class Grid implements Transactions {
                 transaction = current;
                 T result = work.get();
                 finishers.forEach(Runnable::run);
-                watch.beforeCommit();
+                watch.beforeCommit(current.changes() > 0 || actor.isCommand());
                 ownership.beforeCommit(changed);
                 changed.forEach(document -> tables.forEach(table -> table.save(document)));
                 return result;
             };
             return open == null ? runtime.transact(storing) : storing.apply(open);
         } catch (RuntimeException e) {
-            boolean hasChanges = !changed.isEmpty() || !watch.unmarkedChanges().isEmpty();
-            if (open == null && hasChanges && !(e instanceof NotActiveException)) {
+            if (open == null && !(e instanceof NotActiveException) && watch.needsReload()) {
                 watch.afterTransaction();
                 transaction = null;
                 changed.clear();
@@ -272,9 +271,11 @@ public final class Grid implements Transactions {
         return document;
     }
 
-    /** Has the open transaction compare a document at its end, and returns whether it will. */
-    boolean watch(Table<?> table, Document document) {
-        return transaction != null && watch.onLookUp(table, document);
+    /** Has the open transaction compare a document at its end. */
+    void watch(Table<?> table, Document document) {
+        if (transaction != null) {
+            watch.onLookUp(table, document);
+        }
     }
 
     boolean isMarked(Document document) {

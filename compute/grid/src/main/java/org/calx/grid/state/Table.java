@@ -13,6 +13,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.state.Owners;
 import org.calx.service.Requests;
+import org.calx.service.internal.changes.FieldSnapshot;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.EntityTable;
 import tools.jackson.databind.JsonNode;
@@ -42,10 +43,7 @@ public final class Table<T extends Document> {
     void load() {
         open.clear();
         for (EntityTable.Row row : stored.rows(grid.sql(), "is_open = ? ORDER BY id", true)) {
-            T document = stored.parse(row);
-            document.rowChecksum = checksum(row.body());
-            document.fieldsChecksum = checksum(stored.body(document));
-            open.put(document.id, document);
+            open.put(row.id(), parse(row));
         }
         lastId = stored.nextId(grid.sql()) - 1;
     }
@@ -91,11 +89,7 @@ public final class Table<T extends Document> {
         if (open.containsKey(id)) {
             return Optional.of(get(id));
         }
-        Optional<T> closed = findStored(id);
-        if (closed.isPresent() && grid.watch(this, closed.get())) {
-            closed.get().fieldsChecksum = checksum(stored.body(closed.get()));
-        }
-        return closed;
+        return select("id = ?", id).stream().findFirst();
     }
 
     /** A document that is known to exist, open or not. */
@@ -202,7 +196,20 @@ public final class Table<T extends Document> {
     /** Returns whether a document has changed since it was read or written. Of a closed one's copies, a marked one counts alone. */
     boolean isUnsaved(Document document) {
         T own = type.cast(document);
-        return open.getOrDefault(own.id, own) == own && checksum(stored.body(own)) != own.fieldsChecksum;
+        if (own.matchesSnapshot() || open.getOrDefault(own.id, own) != own) {
+            return false;
+        }
+        if (checksum(stored.body(own)) != own.rowChecksum) {
+            return true;
+        }
+        // Values were only replaced by equal ones.
+        own.snapshot = new FieldSnapshot(own);
+        return false;
+    }
+
+    /** Returns whether this very object is one of its open documents. */
+    boolean holds(Document document) {
+        return open.get(document.id) == document;
     }
 
     /** Marks a document whose change nothing has marked, and logs the fields. */
@@ -213,8 +220,11 @@ public final class Table<T extends Document> {
                 .distinct()
                 .filter(field -> !before.path(field).equals(after.path(field)))
                 .toList();
-        lastUnmarkedChange = name + " " + document.id + " was changed without being marked, in " + fields;
-        LOG.log(System.Logger.Level.WARNING, lastUnmarkedChange + "; it is stored now");
+        // The row of an earlier release can differ in its form alone.
+        if (!fields.isEmpty()) {
+            lastUnmarkedChange = name + " " + document.id + " was changed without being marked, in " + fields;
+            LOG.log(System.Logger.Level.WARNING, lastUnmarkedChange + "; it is stored now");
+        }
         grid.changed(document);
     }
 
@@ -229,9 +239,22 @@ public final class Table<T extends Document> {
     }
 
     private List<T> select(String condition, Object... arguments) {
-        return stored.rows(grid.sql(), condition, arguments).stream()
-                .map(row -> open.containsKey(row.id()) ? open.get(row.id()) : stored.parse(row))
+        List<T> found = stored.rows(grid.sql(), condition, arguments).stream()
+                .map(row -> open.containsKey(row.id()) ? open.get(row.id()) : parse(row))
                 .toList();
+        found.forEach(document -> grid.watch(this, document));
+        return found;
+    }
+
+    private T parse(EntityTable.Row row) {
+        T document = stored.parse(row);
+        noteStored(document, row.body());
+        return document;
+    }
+
+    private static void noteStored(Document document, String body) {
+        document.rowChecksum = checksum(body);
+        document.snapshot = new FieldSnapshot(document);
     }
 
     /** Keeps a document of this kind in memory until it is written, so that the transaction reads its own changes. */
@@ -248,8 +271,7 @@ public final class Table<T extends Document> {
         }
         String body = stored.body(type.cast(document));
         stored.save(grid.sql(), type.cast(document), body);
-        document.rowChecksum = checksum(body);
-        document.fieldsChecksum = document.rowChecksum;
+        noteStored(document, body);
         if (!document.isOpen()) {
             open.remove(document.id);
         }
