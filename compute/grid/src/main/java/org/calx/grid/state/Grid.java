@@ -1,5 +1,11 @@
 package org.calx.grid.state;
 
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Workloads;
+import org.calx.grid.internal.state.ForwardDeals;
+import org.calx.grid.internal.state.Tenancies;
+import org.calx.grid.internal.state.Supply;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -97,7 +103,7 @@ public final class Grid implements Transactions {
     public final Owners owners;
     public final Unclaimed unclaimed;
     public DefaultImages defaultImages = DefaultImages.NONE;
-    public final Actor actor = new Actor(this);
+    public final Actor actor;
     public final Ownership ownership = new Ownership(this);
     public final Table<Account> accounts = new Table<>(this, "account", Account.class);
     public final Table<Cluster> clusters = new Table<>(this, "cluster", Cluster.class);
@@ -114,6 +120,14 @@ public final class Grid implements Transactions {
     public final Table<Tender> tenders = new Table<>(this, "tender", Tender.class);
     public final Table<FirmContract> contracts = new Table<>(this, "firm_contract", FirmContract.class);
     public final Table<Instance> instances = new Table<>(this, "instance", Instance.class);
+
+    // The parts above by subject, for classes that read several of them. Internal: not a supported API.
+    public final MarketPolicy policy = new MarketPolicy(this);
+    public final Supply supply;
+    public final Parties parties;
+    public final Tenancies tenancies;
+    public final ForwardDeals forwardDeals;
+    public final Workloads allWorkloads;
 
     /** Leases with standing offers that have changed since the book last looked. */
     public final Set<Lease> changedOffers = new LinkedHashSet<>();
@@ -148,10 +162,7 @@ public final class Grid implements Transactions {
             instances);
 
     private final List<Runnable> loaders = new ArrayList<>();
-    private final List<Runnable> finishers = new ArrayList<>();
-    private final Set<Document> changed = new LinkedHashSet<>();
-    private final ChangeWatch watch = new ChangeWatch(tables, changed);
-    private Transaction transaction;
+    final UnitOfWork unitOfWork;
     private boolean mayHaveFreed;
 
     /** @param clock real time, from which the venue's time follows */
@@ -161,13 +172,15 @@ public final class Grid implements Transactions {
 
     /** The same with the source of customers' countries. */
     public Grid(ServiceRuntime runtime, Settings settings, InstantSource clock, CustomerCountries countries) {
-        bars = new CountryBars(this, countries);
         this.runtime = runtime;
         this.settings = settings;
-        this.clock = new GridClock(clock, runtime, () -> transaction != null);
+        actor = new Actor(this, runtime);
+unitOfWork = new UnitOfWork(runtime, tables, actor, ownership, this::load);
+this.clock = new GridClock(clock, runtime, unitOfWork::isOpen);
         cardCredit = new CardCredit(this);
         customers = new Customers(runtime, accounts);
-        bookings = new Bookings(this, this.clock, customers, nodes, resales);
+        bars = new CountryBars(this, this.clock, customers, clusters, countries);
+bookings = new Bookings(this, this.clock, customers, nodes, resales);
         notifier = new Notifier(runtime, this);
         curves = new Curves(runtime, settings, this.clock);
         contractValues = new ContractValues(curves, leases, contracts);
@@ -176,6 +189,11 @@ public final class Grid implements Transactions {
         relations = new Relations(this, runtime, accounts);
         owners = new Owners(this, runtime, jobs);
         unclaimed = new Unclaimed(this, this.clock, workloads, providers, jobs);
+supply = new Supply(clusters, nodes, providers, bars);
+parties = new Parties(customers, actor, ownership, relations, notifier);
+tenancies = new Tenancies(leases, leaseStates, bookings);
+forwardDeals = new ForwardDeals(orders, quotes, conversions, tenders, contracts, contractValues);
+allWorkloads = new Workloads(jobs, instances, deployments, workloads);
     }
 
     /** The time of leases, which is the venue's. It stands still within a transaction. */
@@ -216,51 +234,23 @@ public final class Grid implements Transactions {
     /** Runs work in the runtime's open transaction, or in a new one if that is null, and stores the changed documents. */
     public <T> T transact(Transaction open, Supplier<T> work) {
         nowS();
-        try {
-            Function<Transaction, T> storing = current -> {
-                transaction = current;
-                T result = work.get();
-                finishers.forEach(Runnable::run);
-                watch.beforeCommit(current.changes() > 0 || actor.isCommand());
-                ownership.beforeCommit(changed);
-                changed.forEach(document -> tables.forEach(table -> table.save(document)));
-                return result;
-            };
-            return open == null ? runtime.transact(storing) : storing.apply(open);
-        } catch (RuntimeException e) {
-            if (open == null && !(e instanceof NotActiveException) && watch.needsReload()) {
-                watch.afterTransaction();
-                transaction = null;
-                changed.clear();
-                load();
-            }
-            throw e;
-        } finally {
-            actor.set(0, 0);
-            ownership.afterTransaction();
-            watch.afterTransaction();
-            transaction = null;
-            changed.clear();
-        }
+return unitOfWork.run(open, work);
     }
 
     @Override
     public <T> T read(Supplier<T> work) {
-        return transaction == null ? transact(work) : work.get();
+        return unitOfWork.isOpen() ? work.get() : transact(work);
     }
 
     @Override
     public Transaction sql() {
-        return Objects.requireNonNull(transaction, "no transaction is open");
+        return unitOfWork.sql();
     }
 
     /** Marks a document for storing. A lease is also looked at again within a second. */
     @Override
     public <T extends Document> T changed(T document) {
-        sql();
-        if (changed.add(document)) {
-            tables.forEach(table -> table.keep(document));
-        }
+        unitOfWork.mark(document);
         mayHaveFreed |= document instanceof Lease || document instanceof Node;
         if (document instanceof Lease lease) {
             lease.wake();
@@ -271,16 +261,7 @@ public final class Grid implements Transactions {
         return document;
     }
 
-    /** Has the open transaction compare a document at its end. */
-    void watch(Table<?> table, Document document) {
-        if (transaction != null) {
-            watch.onLookUp(table, document);
-        }
-    }
-
-    boolean isMarked(Document document) {
-        return changed.contains(document);
-    }
+    
 
     /** Reads everything that is open. Nodes get a full silence timeout from now, as nobody was listening. */
     public void load() {
@@ -308,7 +289,7 @@ public final class Grid implements Transactions {
 
     /** Adds work that ends each transaction, before its documents are stored. Internal: not a supported API. */
     public void beforeCommit(Runnable finisher) {
-        finishers.add(finisher);
+        unitOfWork.beforeCommit(finisher);
     }
 
     @Override

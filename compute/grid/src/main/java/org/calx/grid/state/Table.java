@@ -79,7 +79,7 @@ public final class Table<T extends Document> {
     public T get(long id) {
         T document = open.get(id);
         if (document != null) {
-            grid.watch(this, document);
+            grid.unitOfWork.watch(this, document);
         }
         return document;
     }
@@ -165,7 +165,7 @@ public final class Table<T extends Document> {
         if (document == null) {
             return true;
         }
-        if (!grid.isMarked(document) && isUnsaved(document)) {
+        if (!grid.unitOfWork.isMarked(document) && isUnsaved(document)) {
             markLate(document);
         }
         return stored.rows(grid.sql(), "id = ? AND is_open", id).stream()
@@ -242,7 +242,7 @@ public final class Table<T extends Document> {
         List<T> found = stored.rows(grid.sql(), condition, arguments).stream()
                 .map(row -> open.containsKey(row.id()) ? open.get(row.id()) : parse(row))
                 .toList();
-        found.forEach(document -> grid.watch(this, document));
+        found.forEach(document -> grid.unitOfWork.watch(this, document));
         return found;
     }
 
