@@ -7,18 +7,26 @@ import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renewing.RenewalTerms;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.OfferEnds;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** Works out what instances will cost. It changes nothing. */
-record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Renewals renewals) {
+record InstanceCosts(
+        GridClock clock,
+        Table<Account> accounts,
+        Instances instances,
+        InstanceRentals rentals,
+        Renewals renewals,
+        OfferEnds offerEnds) {
     /** What a draft costs at a place. */
     InstanceQuote quote(Instance wanted, InstanceRentals.Place place) {
         Instance draft = instances.changes.asQuoted(wanted, place.node());
@@ -31,7 +39,7 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
                         draft.units,
                         renewals.priceMicros(cluster, draft.model, draft.tier, place.priceMicros()),
                         Optional.ofNullable(draft.budgetMicros));
-        long paidS = instances.disk(draft).map(lease -> lease.endS).orElse(grid.nowS());
+        long paidS = instances.disk(draft).map(lease -> lease.endS).orElse(clock.nowS());
         long lastS = first.endS()
                 + terms.hours().multiply(BigDecimal.valueOf(Amounts.HOUR_S)).longValue();
         return new InstanceQuote(
@@ -49,9 +57,8 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
                 draft.diskGb,
                 Amounts.decimal(diskMicros(draft, InstanceRentals.DISK_STEP_S)),
                 draft.keepDays,
-                Optional.of(InstanceRentals.offerEndS(grid, draft)).filter(endS -> endS != Long.MAX_VALUE),
-                Optional.of(Math.max(paidS, InstanceRentals.maxDiskEndS(grid, draft)))
-                        .filter(endS -> endS != Long.MAX_VALUE),
+                Optional.of(offerEnds.offerEndS(draft)).filter(endS -> endS != Long.MAX_VALUE),
+                Optional.of(Math.max(paidS, offerEnds.maxDiskEndS(draft))).filter(endS -> endS != Long.MAX_VALUE),
                 rentals.ownHours(draft, place)
                         .map(Quoted.OwnHours::held)
                         .orElse(first.total())
@@ -62,7 +69,7 @@ record InstanceCosts(Grid grid, Instances instances, InstanceRentals rentals, Re
 
     /** See {@link Instances#allowanceMicros}. */
     long allowanceMicros(int accountId) {
-        Account account = grid.accounts.get(accountId);
+        Account account = accounts.get(accountId);
         long micros = account == null
                 ? 0
                 : account.leases.stream()

@@ -16,20 +16,23 @@ import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Needing;
 import org.calx.grid.internal.leases.Hours;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.internal.workloads.InstanceFit;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
+import org.calx.grid.state.Actor;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Instance;
+import org.calx.grid.state.Table;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
 
 /** Checks what a buyer asks of an instance. It works on drafts, so that a quote or a rejected start changes nothing. */
-record InstanceSpecs(Grid grid, Hours hours) {
+record InstanceSpecs(MarketPolicy policy, Actor actor, Table<Cluster> clusters, Hours hours) {
     private static final int DEFAULT_DISK_GB = 20;
     private static final int DEFAULT_KEEP_DAYS = 7;
     private static final int MAX_PORT = 65_535;
@@ -60,7 +63,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
         draft.ports = spec.ports().map(InstanceSpecs::ports).orElse(draft.ports);
         draft.idleMinutes = spec.idleMinutes().orElse(draft.idleMinutes);
         draft.isFilesOnly = spec.filesOnly();
-        draft.userId = grid.actor.userOf(accountId);
+        draft.userId = actor.userOf(accountId);
         draft.leftBudgetMicros = null;
         spec.budget().ifPresent(budget -> draft.budgetMicros = Amounts.micros("budget", budget));
         Map<String, String> env = new TreeMap<>(draft.env);
@@ -130,7 +133,7 @@ record InstanceSpecs(Grid grid, Hours hours) {
             requireSame(
                     old,
                     "region",
-                    grid.cluster(old.clusterId).region,
+                    clusters.require(old.clusterId).region,
                     spec.region().map(name -> name.toUpperCase(Locale.ROOT)));
         }
         draft.diskGb = spec.diskGb().orElse(old.diskGb);
@@ -172,13 +175,15 @@ record InstanceSpecs(Grid grid, Hours hours) {
     }
 
     private Needing.Template template(String name) {
-        return grid.fullTemplates.stream()
+        return policy.fullTemplates().stream()
                 .filter(full -> full.template().name().equalsIgnoreCase(name))
                 .findFirst()
                 .orElseThrow(() -> ApiException.invalid(
                         "template",
                         "must be one of: "
-                                + grid.templates.stream().map(Template::name).collect(Collectors.joining(", "))));
+                                + policy.templates().stream()
+                                        .map(Template::name)
+                                        .collect(Collectors.joining(", "))));
     }
 
     static Instance copy(Instance instance) {

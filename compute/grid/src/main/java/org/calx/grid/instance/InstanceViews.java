@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Instancing.InstanceView;
-import org.calx.grid.internal.storage.DiskCopies;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Accruals;
@@ -94,7 +94,7 @@ public record InstanceViews(Grid grid) {
 
     /** The note comes first, since clients recognise a rejected hold by the end of the message. */
     private Optional<String> withNote(Instance instance, Optional<String> message) {
-        return Stream.concat(new DiskCopies(grid).note(instance).stream(), message.stream())
+        return Stream.concat(DiskParts.copies(grid).note(instance).stream(), message.stream())
                 .reduce((note, rest) -> note + "; " + rest);
     }
 }

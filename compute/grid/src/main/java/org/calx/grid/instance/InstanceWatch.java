@@ -14,9 +14,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.state.UnclaimedItem;
-import org.calx.grid.internal.storage.DiskCopies;
-import org.calx.grid.internal.storage.DiskGrace;
-import org.calx.grid.internal.storage.DiskRent;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
@@ -55,7 +53,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     public void doWork() {
         List<Runnable> due = grid.instances.open().stream()
                 .flatMap(instance ->
-                        Stream.concat(new DiskCopies(grid).step(instance).stream(), step(instance).stream()))
+                        Stream.concat(DiskParts.copies(grid).step(instance).stream(), step(instance).stream()))
                 .toList();
         if (!due.isEmpty()) {
             grid.transact(() -> {
@@ -109,7 +107,8 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             return lease == null
                     ? Optional.of(() -> ended(instance))
                     : when(lease.isLive() && needsMore(instance, disk, lease), () -> keepAhead(instance, disk, lease))
-                            .or(() -> when(isNewlyShown(instance, lease), () -> new DiskRent(grid).show(instance)))
+                            .or(() -> when(isNewlyShown(instance, lease), () -> DiskParts.rent(grid)
+                                    .show(instance)))
                             .or(() -> warning(instance, disk));
         }
         return warning(instance, disk)
@@ -158,7 +157,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
 
     private Optional<Runnable> warning(Instance instance, Lease disk) {
         boolean isNear = disk.endS - grid.nowS() <= Math.min(WARNING_S, instance.keepS() / 2)
-                && !new DiskGrace(grid).isProtecting(instance);
+                && !DiskParts.grace(grid).isProtecting(instance);
         return when(isNear && disk.pendingEndS == 0 && instance.warnedEndS != disk.endS, () -> {
             grid.changed(instance).warnedEndS = disk.endS;
             instance.storage.isWarnedLate = disk.endS - grid.nowS() < MIN_WARNING_S;
@@ -262,7 +261,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         if (!instance.hasRun && isDiskUnused && !job.hasRun && job.exitCode == null) {
             instances.discard(instance, InstanceState.FAILED, reason);
             if (job.failureCause == FailureCause.IMAGE_MISSING) {
-                new DiskCopies(grid).unpinImage(instance);
+                DiskParts.copies(grid).unpinImage(instance);
             }
             if (instance.isSaved()) {
                 notify(instance, "disk_saved", instance.storage.copyDueS);
@@ -325,7 +324,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     }
 
     private void notify(Instance instance, String state, long dueS) {
-        new DiskCopies(grid).notify(instance, state, dueS);
+        DiskParts.copies(grid).notify(instance, state, dueS);
     }
 
     /** Takes what an agent has, and answers what it should keep and delete. A missing disk is never deleted, since it may come back. */

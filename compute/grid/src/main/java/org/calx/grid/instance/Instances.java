@@ -17,6 +17,7 @@ import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.internal.serve.UrlGrants;
 import org.calx.grid.internal.storage.DiskActions;
 import org.calx.grid.internal.storage.DiskCopies;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.storage.DiskRent;
 import org.calx.grid.internal.storage.FileVisits;
 import org.calx.grid.internal.workloads.InstanceFit;
@@ -59,12 +60,12 @@ public final class Instances {
         this.jobs = jobs;
         this.secrets = secrets;
         userBudgets = new UserBudgets(grid);
-        diskCopies = new DiskCopies(grid);
+        diskCopies = DiskParts.copies(grid);
         changes = new DiskChanges(grid, this, rentals, userBudgets, diskCopies);
-        costs = new InstanceCosts(grid, this, rentals, renewals);
-        specs = new InstanceSpecs(grid, rentals.hours());
+        costs = new InstanceCosts(grid.clock, grid.accounts, this, rentals, renewals, grid.offerEnds);
+        specs = new InstanceSpecs(grid.policy, grid.actor, grid.clusters, rentals.hours());
         urlGrants = new UrlGrants(grid, grid.runtime, grid.actor, grid.jobs, grid.deployments, grid.instances);
-        diskRent = new DiskRent(grid);
+        diskRent = DiskParts.rent(grid);
     }
 
     /** What owners can do to their disks. */
@@ -337,7 +338,7 @@ public final class Instances {
                 diskRent.show(instance);
             }
             jobs.cancel(job);
-            FileVisits.giveBack(grid, grid.leases.find(instance.leaseId).orElseThrow());
+            FileVisits.giveBack(grid, grid.clock, grid.nodes, grid.instances, grid.leases.require(instance.leaseId));
         }
         grid.workloads.move(instance, InstanceState.STOPPED, reason);
         instance.leaseId = 0;

@@ -32,7 +32,7 @@ public record Batches(TaskRunner runner) {
 
     /** Checks a batch, and says what to upload, what it can cost and why it would wait. */
     public BatchPlan plan(int accountId, Batch batch) {
-        JobRequest request = JobRequest.read(grid(), accountId, batch);
+        JobRequest request = runner.read(accountId, batch);
         return request.deadline().isPresent() ? planDeadline(accountId, request) : plan(accountId, batch, request);
     }
 
@@ -129,7 +129,7 @@ public record Batches(TaskRunner runner) {
 
     /** The account's idle hours on which the first job of a batch would start now. */
     public Optional<Quoted.OwnHours> ownHours(int accountId, Batch batch) {
-        JobRequest request = JobRequest.read(grid(), accountId, batch);
+        JobRequest request = runner.read(accountId, batch);
         try {
             return request.wish().leaseId() != 0
                     ? Optional.empty()
@@ -197,7 +197,7 @@ public record Batches(TaskRunner runner) {
     public Job run(int accountId, RunBatch run) {
         return grid().jobs
                 .ofRequest(accountId, run.requestId())
-                .orElseGet(() -> submit(accountId, run, JobRequest.read(grid(), accountId, run.batch())));
+                .orElseGet(() -> submit(accountId, run, runner.read(accountId, run.batch())));
     }
 
     Job submit(int accountId, RunBatch run, JobRequest request) {

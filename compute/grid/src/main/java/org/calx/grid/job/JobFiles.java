@@ -35,7 +35,7 @@ public record JobFiles(Grid grid, FileStore files) {
 
     /** The part of the store that keeps disks and working folders. */
     public DiskFiles disks() {
-        return new StoredDisks(grid, files);
+        return new StoredDisks(grid, files, new Volumes(grid, files));
     }
 
     /** Lets a buyer upload folders. */

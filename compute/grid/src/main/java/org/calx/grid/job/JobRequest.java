@@ -10,17 +10,21 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Batching.Batch;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.ImageNeeds;
 import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.internal.state.JobProviders;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.state.Shape;
+import org.calx.grid.internal.state.Supply;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.job.TaskFile.Member;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
@@ -33,7 +37,8 @@ import org.calx.service.method.Validator;
  * @param image the file's, or the venue's default if the task needs that
  */
 record JobRequest(
-        Grid grid,
+        GridClock clock,
+        Table<Cluster> clusters,
         TaskFile file,
         List<Member> members,
         boolean isArray,
@@ -46,7 +51,8 @@ record JobRequest(
             List.of("AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "CALX_REGISTRY_PASSWORD", "SKYPILOT_DOCKER_PASSWORD");
 
     /** @throws ApiException saying what is wrong */
-    static JobRequest read(Grid grid, int accountId, Batch batch) {
+    static JobRequest read(
+            GridClock clock, MarketPolicy policy, Supply supply, Table<Lease> leases, int accountId, Batch batch) {
         Task task = batch.task();
         Map<String, String> secrets = Jobs.environment(task.secrets().orElse(Map.of()));
         if (task.leaseId().isPresent()
@@ -72,42 +78,44 @@ record JobRequest(
                         "it runs Docker, and a job has no Docker daemon; name the container as the job's image instead,"
                                 + " or add needs: unchecked if that command is never reached");
             }
-            checkProviders(grid, accountId, file.providers(), task.leaseId());
+            checkProviders(supply, leases, accountId, file.providers(), task.leaseId());
             Wish wish = task.leaseId()
                     .map(Wish::on)
                     .or(() -> file.wish()
                             .map(all -> batch.maxPrice().map(all::atMost).orElse(all)))
                     .orElseThrow(() ->
                             new IllegalArgumentException("the job file has no resources; add them, or pass --lease"));
-            file.deadline().ifPresent(section -> section.check(batch, wish, members, grid.nowS()));
+            file.deadline().ifPresent(section -> section.check(batch, wish, members, clock.nowS()));
             String model = task.leaseId()
-                    .map(id -> grid.leases
-                            .find(id)
+                    .map(id -> leases.find(id)
                             .filter(lease -> lease.holder() == accountId)
                             .map(lease -> lease.model)
                             .orElse(""))
                     .orElseGet(() -> wish.choices().getFirst().demand().model());
             return new JobRequest(
-                    grid,
+                    clock,
+                    supply.clusters(),
                     file,
                     members,
                     file.hasArray() || !array.isEmpty(),
                     wish,
-                    image(grid, file, members.getFirst(), model),
+                    image(policy, file, members.getFirst(), model),
                     JobPorts.read(task.file()));
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid("file", Texts.line(String.valueOf(e.getMessage())));
         }
     }
 
-    private static void checkProviders(Grid grid, int accountId, JobProviders providers, Optional<Long> leaseId) {
-        providers.check(grid.clusters);
+    private static void checkProviders(
+            Supply supply, Table<Lease> leases, int accountId, JobProviders providers, Optional<Long> leaseId) {
+        providers.check(supply.clusters());
         if (leaseId.isEmpty()) {
-            providers.requireServing(grid.clusters, grid.providers, accountId);
+            providers.requireServing(supply.clusters(), supply.providers(), accountId);
         }
-        leaseId.flatMap(grid.leases::find)
-                .filter(lease ->
-                        lease.holder() == accountId && !providers.allows(grid.clusters, grid.cluster(lease.clusterId)))
+        leaseId.flatMap(leases::find)
+                .filter(lease -> lease.holder() == accountId
+                        && !providers.allows(
+                                supply.clusters(), supply.clusters().require(lease.clusterId)))
                 .ifPresent(lease -> {
                     throw new IllegalArgumentException(
                             "lease " + lease.id + " is at provider " + lease.clusterId + ", which the file leaves out");
@@ -137,9 +145,9 @@ record JobRequest(
                 spec.timeLimitS());
     }
 
-    private static Optional<String> image(Grid grid, TaskFile file, Member first, String model) {
+    private static Optional<String> image(MarketPolicy policy, TaskFile file, Member first, String model) {
         Optional<String> systemPath = first.mounts().systemPath();
-        Optional<String> image = first.spec().image().or(() -> grid.defaultImages
+        Optional<String> image = first.spec().image().or(() -> policy.defaultImages()
                 .of(!Enrolment.CPU.equalsIgnoreCase(model))
                 .filter(_ -> file.expectsStockImage() || systemPath.isPresent()));
         if (image.isEmpty() && systemPath.isPresent()) {
@@ -174,7 +182,7 @@ record JobRequest(
 
     /** A new deadline for one of the jobs, without its budget; empty if the file has none. */
     Optional<JobDeadline> deadline() {
-        return file.deadline().map(section -> section.read(wish, members.getFirst(), grid.nowS()));
+        return file.deadline().map(section -> section.read(wish, members.getFirst(), clock.nowS()));
     }
 
     /** What the buyer may not expect. */
@@ -210,7 +218,7 @@ record JobRequest(
                 .filter(each -> each.demand().model().equalsIgnoreCase(lease.model))
                 .findFirst()
                 .orElse(alike.getFirst());
-        Shape share = lease.current(grid.nowS()).stream()
+        Shape share = lease.current(clock.nowS()).stream()
                 .map(placement -> placement.node.share())
                 .reduce(Shape::min)
                 .orElse(Shape.ANY);
@@ -225,8 +233,8 @@ record JobRequest(
         int units = (int) Math.max(needed, choice.demand().gpus());
         boolean isPart = members.getFirst().spec().hasCount()
                 && units < lease.units
-                && lease.slots(grid.nowS()).size() == 1
-                && grid.cluster(lease.clusterId).features.contains(Syncing.PARTS);
+                && lease.slots(clock.nowS()).size() == 1
+                && clusters.require(lease.clusterId).features.contains(Syncing.PARTS);
         return isPart ? units : 0;
     }
 }

@@ -70,7 +70,7 @@ public final class Jobs {
         restarts = new Restarts(grid, grid.clock, grid.leaseStates, grid.workloads, grid.leases, grid.jobs);
         reconnects = new Reconnects(grid.clock, grid.runtime);
         jobLogs = new JobLogs(grid, grid.clock, grid.runtime, secrets);
-        failedStarts = new FailedStarts(grid);
+        failedStarts = new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates);
         gradeChecks = new GradeChecks(grid, this);
     }
 

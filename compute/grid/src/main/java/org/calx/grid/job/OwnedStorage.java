@@ -16,6 +16,7 @@ import org.calx.grid.internal.lost.UnclaimedFiles;
 import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.Owners;
 import org.calx.grid.internal.state.UnclaimedItem;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.service.method.ApiError;
@@ -86,7 +87,15 @@ final class OwnedStorage implements PieceStorage, UnclaimedFiles {
     }
 
     private void recoverSaves(Grid grid) {
-        LostSaves saves = new LostSaves(grid, new KeptArchives(this));
+        LostSaves saves = new LostSaves(
+                grid,
+                grid.clock,
+                grid.runtime,
+                grid.customers,
+                grid.allWorkloads,
+                grid.unclaimed,
+                new KeptArchives(this),
+                DiskParts.copies(grid));
         storage.spaces().stream()
                 .filter(space -> !withheld.contains(space) && hasOwner(grid, space))
                 .forEach(space -> saves.recover(unstamped(space)));
@@ -108,7 +117,7 @@ final class OwnedStorage implements PieceStorage, UnclaimedFiles {
     private boolean hasOwner(Grid grid, Space space) {
         String name = unstamped(space).name();
         if (name.startsWith(DiskFiles.DISK)
-                && StoredDisks.owner(grid, space.accountId(), name).isEmpty()) {
+                && StoredDisks.owner(grid.instances, space.accountId(), name).isEmpty()) {
             return false;
         }
         return hasAccount(grid, space)

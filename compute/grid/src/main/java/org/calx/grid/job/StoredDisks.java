@@ -9,21 +9,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.state.DiskFiles;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Pieces;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
 import org.calx.service.method.ApiException;
 
 /** Keeps disks and working folders as volumes are kept, and gives instances volumes as a job file does. */
-record StoredDisks(Grid grid, FileStore files) implements DiskFiles {
+record StoredDisks(Transactions transactions, FileStore files, Volumes volumes) implements DiskFiles {
     private static final Pattern MOUNT = Pattern.compile("([a-z0-9-]{1,60}):([\\w./~-]{1,500})(:ro)?");
 
     /** The instance whose copy a space holds. */
-    static Optional<Instance> owner(Grid grid, int accountId, String space) {
+    static Optional<Instance> owner(Table<Instance> instances, int accountId, String space) {
         return Optional.of(space)
                 .filter(name -> name.matches(DISK + "\\d{1,18}-.+"))
-                .flatMap(name -> grid.instances.find(Long.parseLong(name.split("-")[1])))
+                .flatMap(name -> instances.find(Long.parseLong(name.split("-")[1])))
                 .filter(instance -> instance.accountId == accountId
                         && DiskFiles.spaceOf(instance).equals(space));
     }
@@ -47,7 +48,7 @@ record StoredDisks(Grid grid, FileStore files) implements DiskFiles {
 
     @Override
     public void retain(int accountId, String space, String archive) {
-        grid.sql().afterCommit(() -> files.retainArchive(accountId, space, archive));
+        transactions.sql().afterCommit(() -> files.retainArchive(accountId, space, archive));
     }
 
     @Override
@@ -59,7 +60,7 @@ record StoredDisks(Grid grid, FileStore files) implements DiskFiles {
     public void requireVolumes(Instance instance) {
         mounts(instance).ifPresent(mounts -> {
             Collection<String> names = mounts.data().volumes().values();
-            Volumes volumes = new Volumes(grid, files);
+
             volumes.requireUsable(instance.accountId, names, mounts.readOnly());
             names.stream()
                     .filter(name -> !mounts.readOnly().contains(name))
@@ -69,7 +70,7 @@ record StoredDisks(Grid grid, FileStore files) implements DiskFiles {
 
     @Override
     public Optional<BusyVolume> busyVolume(Instance instance) {
-        return mounts(instance).flatMap(mounts -> new VolumeClaims(new Volumes(grid, files), instance.accountId)
+        return mounts(instance).flatMap(mounts -> new VolumeClaims(volumes, instance.accountId)
                 .firstBusy(0, mounts.data().volumes().values(), mounts.readOnly()));
     }
 
@@ -81,7 +82,7 @@ record StoredDisks(Grid grid, FileStore files) implements DiskFiles {
             job.command = mounts.preamble(true) + job.command;
             job.env = new TreeMap<>(job.env);
             job.env.put(Batching.READ_ONLY_VARIABLE, String.join(" ", mounts.readOnly()));
-            new Volumes(grid, files).give(job);
+            volumes.give(job);
         });
     }
 

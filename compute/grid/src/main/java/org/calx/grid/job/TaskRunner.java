@@ -32,7 +32,7 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
         return grid.jobs.ofRequest(accountId, run.requestId()).orElseGet(() -> {
             Batches batches = new Batches(this);
             Batch batch = new Batch(run.task(), Optional.empty(), false, run.maxPrice(), Optional.empty());
-            JobRequest request = JobRequest.read(grid, accountId, batch);
+            JobRequest request = read(accountId, batch);
             // This method's callers upload only the folder, and expect one job that has a lease.
             if (request.isArray()
                     || !request.members().getFirst().mounts().uploads().isEmpty()) {
@@ -71,5 +71,9 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
                     "the job is for " + nodes + " nodes, and lease " + leaseId + " has " + has);
         }
         return cluster;
+    }
+
+    JobRequest read(int accountId, Batch batch) {
+        return JobRequest.read(grid.clock, grid.policy, grid.supply, grid.leases, accountId, batch);
     }
 }

@@ -24,6 +24,7 @@ import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.Needs;
+import org.calx.grid.internal.state.OfferEnds;
 import org.calx.grid.internal.storage.FileVisits;
 import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.internal.workloads.InstanceFit;
@@ -46,7 +47,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     public static final long DISK_STEP_S = Duration.ofDays(1).toSeconds();
 
     /** How long disks are kept beyond the end of their node's offer. */
-    public static final long FETCH_S = Duration.ofDays(Instancing.FETCH_DAYS).toSeconds();
+    public static final long FETCH_S = OfferEnds.FETCH_S;
 
     private static final long MONTH_HOURS = 730;
     private static final double GB_PER_MIB = (1 << 20) / 1e9;
@@ -188,8 +189,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     private Optional<Place> best(Instance instance, Stream<Node> nodes, Optional<String> obstacle) {
         return nodes.filter(new InstanceFit(instance)::suits)
                 .map(node -> match(instance, node))
-                .sorted(Comparator.comparing(
-                                (Match match) -> new FailedStarts(grid).isAvoided(instance.accountId, match.cluster()))
+                .sorted(Comparator.comparing((Match match) -> new FailedStarts(
+                                        grid, grid.clock, grid.customers, grid.leases, grid.leaseStates)
+                                .isAvoided(instance.accountId, match.cluster()))
                         .thenComparing(match -> !match.cluster().features.contains(Syncing.NETWORK))
                         .thenComparingLong(Match::priceMicros))
                 .filter(match -> freeGb(match.placements().getFirst().node) >= instance.diskGb
@@ -252,8 +254,9 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         Match match = ownFirst(instance, node, Long.MAX_VALUE);
         return place(
                 match,
-                Optional.ofNullable(new HomeObstacles(grid.bars, matcher, new FileVisits(grid, node))
-                        .find(instance, node, match, needs)));
+                Optional.ofNullable(
+                        new HomeObstacles(grid.bars, matcher, new FileVisits(grid, grid.clock, grid.instances, node))
+                                .find(instance, node, match, needs)));
     }
 
     private Match match(Instance instance, Node node) {
@@ -280,7 +283,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
                 () -> ownFirst(instance, grid.nodes.get(instance.nodeId), instance.priceMicros));
         lease.serve(instance);
         if (instance.isFilesOnly) {
-            new FileVisits(grid, grid.nodes.get(instance.nodeId)).count(instance.accountId, Tenancy.STEP_S);
+            new FileVisits(grid, grid.clock, grid.instances, grid.nodes.get(instance.nodeId))
+                    .count(instance.accountId, Tenancy.STEP_S);
         }
         return lease;
     }
@@ -293,8 +297,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
 
     /** When the offer of an instance's node ends; {@link Long#MAX_VALUE} if it does not. */
     public static long offerEndS(Grid grid, Instance instance) {
-        Node node = grid.nodes.get(instance.nodeId);
-        return node == null ? grid.nowS() : Math.max(grid.nowS(), node.cluster.calendar.endS(node.spec.name()));
+        return grid.offerEnds.offerEndS(instance);
     }
 
     /**
@@ -302,13 +305,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
      * were sold for longer. {@link Long#MAX_VALUE} if the offer does not end.
      */
     public static long maxDiskEndS(Grid grid, Instance instance) {
-        Node node = grid.nodes.get(instance.nodeId);
-        long endS = node == null ? 0 : node.cluster.calendar.endS(node.spec.name());
-        Lease machines = grid.leases.get(instance.leaseId);
-        if (machines != null && machines.units > 0) {
-            endS = Math.max(endS, machines.endS);
-        }
-        return endS == Long.MAX_VALUE ? endS : Math.max(grid.nowS(), endS + FETCH_S);
+        return grid.offerEnds.maxDiskEndS(instance);
     }
 
     /** Up to when the disk is paid for when its machines are paid up to this time. */

@@ -72,7 +72,8 @@ public final class Leases implements Hours {
         userBudgets = new UserBudgets(grid);
         renewals = new RenewalRules(grid, pricing, userBudgets);
         extensions = new Extensions(grid, matcher, renewals, fees, bills, money, userBudgets, contractRules);
-        jobMatcher = new JobMatcher(grid, matcher, new FailedStarts(grid));
+        jobMatcher = new JobMatcher(
+                grid, matcher, new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates));
         rentals = new Rentals(grid);
         lostLeases = new LostLeases(grid);
     }

@@ -11,6 +11,7 @@ import org.calx.grid.internal.leases.FailureNotices;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.storage.DiskGrace;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.money.UserBudgets;
@@ -57,7 +58,7 @@ public final class Lifecycle {
         deadlines = new DeadlineJobs(grid, leases);
         requeues = new Requeues(grid, leases, new Reconnects(grid.clock, grid.runtime));
         places = new Places(grid, leases.matcher);
-        diskGrace = new DiskGrace(grid);
+        diskGrace = DiskParts.grace(grid);
         successions = new Successions(grid, leases);
         fallbacks = new Fallbacks(grid, grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
         draws = new Draws(grid, leases, repairs, fallbacks, new LostLeases(grid), new UserBudgets(grid));

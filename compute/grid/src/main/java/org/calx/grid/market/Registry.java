@@ -16,6 +16,7 @@ import org.calx.fleet.health.Reading;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Selling.JoinToken;
 import org.calx.grid.internal.storage.DiskCopies;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;
 import org.calx.grid.protocol.Enrolment.Join;
@@ -58,7 +59,7 @@ public final class Registry {
     /** Keeps the clusters of this grid. */
     public Registry(Grid grid) {
         this.grid = grid;
-        diskCopies = new DiskCopies(grid);
+        diskCopies = DiskParts.copies(grid);
     }
 
     /** A token with which one cluster can join the account within a day. */

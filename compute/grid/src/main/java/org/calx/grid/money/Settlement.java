@@ -15,6 +15,7 @@ import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.Sale;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.storage.DiskRent;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -52,7 +53,7 @@ public final class Settlement {
         journal = escrow.journal();
         this.bills = bills;
         money = journal.leases();
-        diskRent = new DiskRent(grid);
+        diskRent = DiskParts.rent(grid);
         contractDamages = new ContractDamages(grid, escrow, bills);
         excusedHours = new ExcusedHours(grid, grid.clock, grid.runtime);
         lostLeases = new LostLeases(grid);

@@ -1,23 +1,27 @@
 package org.calx.grid.state;
 
 import java.util.Optional;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.method.Caller;
 
 /** The user for whom the open transaction works. */
 public final class Actor {
-    private final Grid grid;
+    private final Transactions transactions;
+    private final ServiceRuntime runtime;
     private int accountId;
     private int userId;
     private Caller caller;
     private boolean isCommand;
 
-    Actor(Grid grid) {
-        this.grid = grid;
+    Actor(Transactions transactions, ServiceRuntime runtime) {
+        this.transactions = transactions;
+        this.runtime = runtime;
     }
 
     /** The person of a session, or the one who created the caller's key, directly or through other keys. */
     public void set(Caller calling) {
-        set(calling.accountId(), grid.runtime.makers().people().personOf(calling));
+        set(calling.accountId(), runtime.makers().people().personOf(calling));
         caller = calling;
     }
 
@@ -45,7 +49,7 @@ public final class Actor {
 
     /** Whether an admin of the account is calling. */
     public boolean isAdmin() {
-        return caller != null && grid.runtime.makers().people().isAdmin(grid.sql(), caller);
+        return caller != null && runtime.makers().people().isAdmin(transactions.sql(), caller);
     }
 
     /** The account; 0 for none. */

@@ -9,6 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.calx.app.UserError;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.service.CustomerCountries;
 import org.calx.service.Problem;
 import org.calx.service.internal.registers.CountryRegister;
@@ -19,7 +22,10 @@ import org.calx.service.store.StoreException;
 public final class CountryBars {
     private static final System.Logger LOG = System.getLogger(CountryBars.class.getName());
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final Customers customers;
+    private final Table<Cluster> clusters;
     private final CustomerCountries countries;
     /** One match asks for every cluster, so an answer is kept for its second. */
     private final Map<Integer, Optional<String>> known = new HashMap<>();
@@ -27,8 +33,16 @@ public final class CountryBars {
     private long knownS;
     private Optional<CountryRegister> register = Optional.empty();
 
-    CountryBars(Grid grid, CustomerCountries countries) {
-        this.grid = grid;
+    CountryBars(
+            Transactions transactions,
+            GridClock clock,
+            Customers customers,
+            Table<Cluster> clusters,
+            CustomerCountries countries) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.customers = customers;
+        this.clusters = clusters;
         this.countries = countries;
     }
 
@@ -45,7 +59,7 @@ public final class CountryBars {
     /** Whether a bar would reject customers only because their countries have not arrived since the start. */
     public boolean isLoading() {
         return register.filter(CountryRegister::isLoading).isPresent()
-                && grid.accounts.open().stream().anyMatch(account -> !account.barredCountries.isEmpty());
+                && customers.accounts().open().stream().anyMatch(account -> !account.barredCountries.isEmpty());
     }
 
     /** Present while supervision stays silent. */
@@ -55,7 +69,7 @@ public final class CountryBars {
 
     /** A provider's barred countries, in alphabetical order. */
     public List<String> of(int providerId) {
-        Account provider = grid.accounts.get(providerId);
+        Account provider = customers.accounts().get(providerId);
         return provider == null
                 ? List.of()
                 : provider.barredCountries.stream().sorted().toList();
@@ -75,7 +89,7 @@ public final class CountryBars {
             throw GridErrors.WRONG_STATE.because(
                     "this venue has no supervision service, which knows customers' countries");
         }
-        grid.changed(grid.account(providerId)).barredCountries = barred;
+        transactions.changed(customers.account(providerId)).barredCountries = barred;
         return of(providerId);
     }
 
@@ -91,7 +105,7 @@ public final class CountryBars {
 
     /** @throws ApiException unless the account may use the machines of this lease */
     public void require(Lease lease, int accountId) {
-        if (!admits(grid.cluster(lease.clusterId), accountId)) {
+        if (!admits(clusters.require(lease.clusterId), accountId)) {
             throw GridErrors.WRONG_STATE.because("the provider bars some countries, and account " + accountId
                     + " is in one of them or has no approved application");
         }
@@ -101,8 +115,8 @@ public final class CountryBars {
         if (register.isPresent()) {
             return register.get().of(accountId);
         }
-        if (knownS != grid.nowS()) {
-            knownS = grid.nowS();
+        if (knownS != clock.nowS()) {
+            knownS = clock.nowS();
             known.clear();
         }
         return known.computeIfAbsent(accountId, this::lookUp);

@@ -1,11 +1,5 @@
 package org.calx.grid.state;
 
-import org.calx.grid.internal.state.MarketPolicy;
-import org.calx.grid.internal.state.Parties;
-import org.calx.grid.internal.state.Workloads;
-import org.calx.grid.internal.state.ForwardDeals;
-import org.calx.grid.internal.state.Tenancies;
-import org.calx.grid.internal.state.Supply;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -14,10 +8,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Activity;
@@ -32,20 +24,26 @@ import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.DefaultImages;
 import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ForwardDeals;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.HedgeRequest;
 import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Notifier;
+import org.calx.grid.internal.state.OfferEnds;
 import org.calx.grid.internal.state.Owners;
+import org.calx.grid.internal.state.Parties;
 import org.calx.grid.internal.state.Providers;
 import org.calx.grid.internal.state.Relations;
+import org.calx.grid.internal.state.Supply;
+import org.calx.grid.internal.state.Tenancies;
 import org.calx.grid.internal.state.Tender;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Unclaimed;
 import org.calx.grid.internal.state.WorkloadStates;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.service.CustomerCountries;
-import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.Vat;
 import org.calx.service.internal.history.Outages;
@@ -94,6 +92,7 @@ public final class Grid implements Transactions {
     public final Bookings bookings;
     public final Notifier notifier;
     public final Curves curves;
+    public final OfferEnds offerEnds;
     public final ContractValues contractValues;
     public final LeaseStates leaseStates;
     public final WorkloadStates workloads;
@@ -104,7 +103,7 @@ public final class Grid implements Transactions {
     public final Unclaimed unclaimed;
     public DefaultImages defaultImages = DefaultImages.NONE;
     public final Actor actor;
-    public final Ownership ownership = new Ownership(this);
+    public final Ownership ownership;
     public final Table<Account> accounts = new Table<>(this, "account", Account.class);
     public final Table<Cluster> clusters = new Table<>(this, "cluster", Cluster.class);
     public final Table<Node> nodes = new Table<>(this, "node", Node.class);
@@ -175,12 +174,13 @@ public final class Grid implements Transactions {
         this.runtime = runtime;
         this.settings = settings;
         actor = new Actor(this, runtime);
-unitOfWork = new UnitOfWork(runtime, tables, actor, ownership, this::load);
-this.clock = new GridClock(clock, runtime, unitOfWork::isOpen);
+        this.clock = new GridClock(clock, runtime, this::isInTransaction);
+        ownership = new Ownership(this, this.clock, runtime, actor, leases, jobs, instances, deployments);
+        unitOfWork = new UnitOfWork(runtime, tables, actor, ownership, this::load);
         cardCredit = new CardCredit(this);
         customers = new Customers(runtime, accounts);
         bars = new CountryBars(this, this.clock, customers, clusters, countries);
-bookings = new Bookings(this, this.clock, customers, nodes, resales);
+        bookings = new Bookings(this, this.clock, customers, nodes, resales);
         notifier = new Notifier(runtime, this);
         curves = new Curves(runtime, settings, this.clock);
         contractValues = new ContractValues(curves, leases, contracts);
@@ -189,11 +189,12 @@ bookings = new Bookings(this, this.clock, customers, nodes, resales);
         relations = new Relations(this, runtime, accounts);
         owners = new Owners(this, runtime, jobs);
         unclaimed = new Unclaimed(this, this.clock, workloads, providers, jobs);
-supply = new Supply(clusters, nodes, providers, bars);
-parties = new Parties(customers, actor, ownership, relations, notifier);
-tenancies = new Tenancies(leases, leaseStates, bookings);
-forwardDeals = new ForwardDeals(orders, quotes, conversions, tenders, contracts, contractValues);
-allWorkloads = new Workloads(jobs, instances, deployments, workloads);
+        offerEnds = new OfferEnds(this.clock, nodes, leases);
+        supply = new Supply(clusters, nodes, providers, bars);
+        parties = new Parties(customers, actor, ownership, relations, notifier);
+        tenancies = new Tenancies(leases, leaseStates, bookings);
+        forwardDeals = new ForwardDeals(orders, quotes, conversions, tenders, contracts, contractValues);
+        allWorkloads = new Workloads(jobs, instances, deployments, workloads);
     }
 
     /** The time of leases, which is the venue's. It stands still within a transaction. */
@@ -234,12 +235,16 @@ allWorkloads = new Workloads(jobs, instances, deployments, workloads);
     /** Runs work in the runtime's open transaction, or in a new one if that is null, and stores the changed documents. */
     public <T> T transact(Transaction open, Supplier<T> work) {
         nowS();
-return unitOfWork.run(open, work);
+        return unitOfWork.run(open, work);
     }
 
     @Override
     public <T> T read(Supplier<T> work) {
-        return unitOfWork.isOpen() ? work.get() : transact(work);
+        return isInTransaction() ? work.get() : transact(work);
+    }
+
+    private boolean isInTransaction() {
+        return unitOfWork.isOpen();
     }
 
     @Override
@@ -260,8 +265,6 @@ return unitOfWork.run(open, work);
         }
         return document;
     }
-
-    
 
     /** Reads everything that is open. Nodes get a full silence timeout from now, as nobody was listening. */
     public void load() {

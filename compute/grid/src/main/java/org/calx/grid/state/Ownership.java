@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.UrlGrant;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 
@@ -30,20 +33,42 @@ public final class Ownership {
     /** Running work goes on this long without a maker, so that an admin can keep it before it loses anything. */
     private static final long GRACE_S = Duration.ofDays(1).toSeconds();
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final ServiceRuntime runtime;
+    private final Actor actor;
+    private final Table<Lease> leases;
+    private final Table<Job> jobs;
+    private final Table<Instance> instances;
+    private final Table<Deployment> deployments;
     private final Map<Document, Caller> made = new LinkedHashMap<>();
 
-    Ownership(Grid grid) {
-        this.grid = grid;
+    Ownership(
+            Transactions transactions,
+            GridClock clock,
+            ServiceRuntime runtime,
+            Actor actor,
+            Table<Lease> leases,
+            Table<Job> jobs,
+            Table<Instance> instances,
+            Table<Deployment> deployments) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.runtime = runtime;
+        this.actor = actor;
+        this.leases = leases;
+        this.jobs = jobs;
+        this.instances = instances;
+        this.deployments = deployments;
     }
 
     /** The thing whose owner and sharing apply: a job's instance or service, a lease's instance or job, or else the document itself. */
     public Document root(Document document) {
         Document parent =
                 switch (document) {
-                    case Job job when job.instanceId != 0 -> grid.instances.get(job.instanceId);
-                    case Job job -> grid.deployments.get(job.serviceId);
-                    case Lease lease when lease.instanceId != 0 -> grid.instances.get(lease.instanceId);
+                    case Job job when job.instanceId != 0 -> instances.get(job.instanceId);
+                    case Job job -> deployments.get(job.serviceId);
+                    case Lease lease when lease.instanceId != 0 -> instances.get(lease.instanceId);
                     case Lease lease
                     when lease.origin == Lease.Origin.JOB ->
                         lease.jobs.stream()
@@ -63,7 +88,7 @@ public final class Ownership {
 
     /** Whether the user who asks may enter it. */
     public boolean mayEnter(Document document) {
-        return mayEnter(document, grid.actor.userOf(document.accountId));
+        return mayEnter(document, actor.userOf(document.accountId));
     }
 
     /** @throws ApiException unless the user who asks may read its output, log in to it and run things on it */
@@ -76,7 +101,7 @@ public final class Ownership {
 
     /** Whether the user who asks may enter it, or is an admin. */
     public boolean mayControl(Document document) {
-        return mayEnter(document) || grid.actor.isAdmin();
+        return mayEnter(document) || actor.isAdmin();
     }
 
     /**
@@ -85,7 +110,7 @@ public final class Ownership {
      * @throws ApiException unless the user who asks owns it, its owner has shared it, or the user is an admin
      */
     public <T extends Document> T requireDeletion(T document) {
-        if (root(document).ownerId == 0 && grid.actor.userOf(document.accountId) != 0 && !grid.actor.isAdmin()) {
+        if (root(document).ownerId == 0 && actor.userOf(document.accountId) != 0 && !actor.isAdmin()) {
             throw GridErrors.NOT_AUTHORISED.because("this belongs to the whole account; only an admin can delete it");
         }
         return requireControl(document);
@@ -106,7 +131,7 @@ public final class Ownership {
 
     /** Whether the person who made it has left its account. */
     public boolean hasMakerLeft(Document document) {
-        return grid.runtime.makers().people().hasLeft(grid.sql(), document.accountId, document.userId);
+        return runtime.makers().people().hasLeft(transactions.sql(), document.accountId, document.userId);
     }
 
     /** Whether it waits for an admin's decision, and so does not start. A service's replicas start while it may renew. */
@@ -120,22 +145,21 @@ public final class Ownership {
         return !job.hasRun
                 && job.instanceId == 0
                 && isPaused(job)
-                && grid.leases.get(job.leaseId).origin != Lease.Origin.JOB;
+                && leases.get(job.leaseId).origin != Lease.Origin.JOB;
     }
 
     /** Whether it has waited for an admin so long that it no longer renews. */
     public boolean isOverdue(Document document) {
         long sinceS = root(document).orphanedS;
-        return sinceS != 0 && grid.nowS() >= grid.outages().endS(sinceS, GRACE_S);
+        return sinceS != 0 && clock.nowS() >= clock.outages().endS(sinceS, GRACE_S);
     }
 
     /** Makes the caller, if there is one, the maker of a numbered document when the transaction ends. */
     public void noteMaker(Document document) {
-        grid.actor
-                .caller()
+        actor.caller()
                 .filter(caller -> caller.accountId() == document.accountId)
                 .ifPresent(caller -> {
-                    grid.changed(document).orphanedS = 0;
+                    transactions.changed(document).orphanedS = 0;
                     made.put(document, caller);
                 });
     }
@@ -144,16 +168,16 @@ public final class Ownership {
     void beforeCommit(Collection<Document> changed) {
         made.forEach((document, caller) -> kind(document)
                 .filter(_ -> root(document) == document)
-                .ifPresent(kind -> grid.runtime.makers().record(grid.sql(), caller, kind, document.id)));
+                .ifPresent(kind -> runtime.makers().record(transactions.sql(), caller, kind, document.id)));
         for (Document document : List.copyOf(changed)) {
             if (isOver(document)) {
                 UrlGrant.of(document)
-                        .forEach(grant -> grid.runtime.makers().forget(grid.sql(), UrlGrant.KIND, grant.digest()));
-                kind(document).ifPresent(kind -> grid.runtime.makers().forget(grid.sql(), kind, document.id));
+                        .forEach(grant -> runtime.makers().forget(transactions.sql(), UrlGrant.KIND, grant.digest()));
+                kind(document).ifPresent(kind -> runtime.makers().forget(transactions.sql(), kind, document.id));
             }
             if (document instanceof Lease lease && !lease.isOpen()) {
                 lease.jobsWithSecrets.forEach(
-                        id -> grid.jobs.find(id).ifPresent(job -> grid.changed(job).sealedSecrets = null));
+                        id -> jobs.find(id).ifPresent(job -> transactions.changed(job).sealedSecrets = null));
                 lease.jobsWithSecrets.clear();
             }
         }

@@ -29,7 +29,11 @@ final class UnitOfWork {
      * @param reload restores memory from the store after a failure
      */
     UnitOfWork(ServiceRuntime runtime, List<Table<?>> tables, Actor actor, Ownership ownership, Runnable reload) {
-        this.runtime = runtime; this.tables = tables; this.actor = actor; this.ownership = ownership; this.reload = reload;
+        this.runtime = runtime;
+        this.tables = tables;
+        this.actor = actor;
+        this.ownership = ownership;
+        this.reload = reload;
         watch = new ChangeWatch(tables, changed);
     }
 
@@ -61,23 +65,35 @@ final class UnitOfWork {
             transaction = null;
             changed.clear();
         }
-}
+    }
 
-    boolean isOpen() { return transaction != null; }
+    boolean isOpen() {
+        return transaction != null;
+    }
 
-    Transaction sql() { return Objects.requireNonNull(transaction, "no transaction is open"); }
+    Transaction sql() {
+        return Objects.requireNonNull(transaction, "no transaction is open");
+    }
 
-    void beforeCommit(Runnable finisher) { finishers.add(finisher); }
+    void beforeCommit(Runnable finisher) {
+        finishers.add(finisher);
+    }
 
     void mark(Document document) {
         sql();
-        if (changed.add(document)) { tables.forEach(table -> table.keep(document)); }
+        if (changed.add(document)) {
+            tables.forEach(table -> table.keep(document));
+        }
     }
 
-    boolean isMarked(Document document) { return changed.contains(document); }
+    boolean isMarked(Document document) {
+        return changed.contains(document);
+    }
 
     /** Has the open transaction, if there is one, compare a document at its end. */
     void watch(Table<?> table, Document document) {
-        if (isOpen()) { watch.onLookUp(table, document); }
+        if (isOpen()) {
+            watch.onLookUp(table, document);
+        }
     }
 }

@@ -4,45 +4,58 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.calx.grid.job.JobQueue;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.ForwardDeals;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.state.Account;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Deployment;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.Erasure;
 
 /** What keeps a buyer or provider from leaving, and what is erased after they have. Both run in a transaction. */
-public record Departure(Grid grid) {
+public record Departure(
+        Transactions transactions,
+        Customers customers,
+        Table<Cluster> clusters,
+        Table<Lease> leases,
+        ForwardDeals forwardDeals,
+        Workloads workloads) {
 
     /** Describes each thing that keeps an account from closing. */
     public List<String> obligations(int accountId) {
         List<String> found = new ArrayList<>();
-        grid.leases.open().stream()
+        leases.open().stream()
                 .filter(lease -> lease.accountId == accountId
                         || lease.holder() == accountId
                         || lease.resellers.stream().anyMatch(reseller -> reseller.accountId == accountId)
                         || lease.placements.stream().anyMatch(placement -> placement.payee == accountId)
                         || lease.counterparty() == accountId)
                 .forEach(lease -> found.add("lease " + lease.id));
-        grid.clusters.open().stream()
+        clusters.open().stream()
                 .filter(cluster -> cluster.accountId == accountId)
                 .forEach(cluster -> found.add("cluster " + cluster.id));
-        grid.instances.open().stream()
+        workloads.instances().open().stream()
                 .filter(instance -> instance.accountId == accountId && (instance.isKept() || instance.isSaved()))
                 .forEach(instance -> found.add("the instance whose disk is lease " + instance.diskLeaseId));
-        grid.deployments.open().stream()
+        workloads.deployments().open().stream()
                 .filter(service -> service.accountId == accountId)
                 .forEach(service -> found.add("served model " + service.name));
-        grid.contracts.open().stream()
+        forwardDeals.contracts().open().stream()
                 .filter(contract -> contract.buyer.involves(accountId) || contract.provider.involves(accountId))
                 .forEach(contract -> found.add("contract " + contract.id));
-        Account account = grid.accounts.get(accountId);
+        Account account = customers.accounts().get(accountId);
         if (account != null) {
             account.orders.forEach(order -> found.add("lease order " + order.id));
         }
-        JobQueue.waiting(grid, accountId).forEach(job -> found.add("job " + job.id));
-        grid.quotes.open().stream()
+        workloads.jobs().open().stream()
+                .filter(job -> job.accountId == accountId && job.isWaiting())
+                .forEach(job -> found.add("job " + job.id));
+        forwardDeals.quotes().open().stream()
                 .filter(quote -> quote.accountId == accountId)
                 .forEach(quote -> found.add("basis quote " + quote.id));
         if (account != null && account.bondMicros + account.bondPendingMicros > 0) {
@@ -59,17 +72,17 @@ public record Departure(Grid grid) {
 
     /** Deletes or blanks the personal data of a closed account. */
     public Erasure erase(int accountId) {
-        grid.sql().update("DELETE FROM job_log WHERE job IN (SELECT id FROM job WHERE account = ?)", accountId);
-        grid.sql().update("DELETE FROM folder WHERE account = ?", accountId);
-        grid.sql().update("DELETE FROM join_token WHERE account = ?", accountId);
-        if (grid.accounts.get(accountId) != null) {
-            grid.changed(grid.account(accountId)).volumes.clear();
-            grid.account(accountId).volumeFirstJobs.clear();
-            grid.account(accountId).savedFolders.clear();
-            grid.account(accountId).tokenRotations.clear();
+        transactions.sql().update("DELETE FROM job_log WHERE job IN (SELECT id FROM job WHERE account = ?)", accountId);
+        transactions.sql().update("DELETE FROM folder WHERE account = ?", accountId);
+        transactions.sql().update("DELETE FROM join_token WHERE account = ?", accountId);
+        if (customers.accounts().get(accountId) != null) {
+            transactions.changed(customers.account(accountId)).volumes.clear();
+            customers.account(accountId).volumeFirstJobs.clear();
+            customers.account(accountId).savedFolders.clear();
+            customers.account(accountId).tokenRotations.clear();
         }
         for (long id : ids("job", accountId)) {
-            Job job = grid.changed(grid.jobs.find(id).orElseThrow());
+            Job job = transactions.changed(workloads.jobs().find(id).orElseThrow());
             job.name = "erased";
             job.setup = "";
             job.command = "";
@@ -94,19 +107,21 @@ public record Departure(Grid grid) {
             job.logBytes = 0;
         }
         for (long id : ids("instance", accountId)) {
-            Instance instance = grid.changed(grid.instances.find(id).orElseThrow());
+            Instance instance =
+                    transactions.changed(workloads.instances().find(id).orElseThrow());
             instance.forget();
             instance.name = "erased";
             instance.image = "";
             instance.message = null;
         }
         for (long id : ids("deployment", accountId)) {
-            Deployment service = grid.changed(grid.deployments.find(id).orElseThrow());
+            Deployment service =
+                    transactions.changed(workloads.deployments().find(id).orElseThrow());
             service.name = "erased";
             service.urlGrants = List.of();
         }
         for (long id : ids("cluster", accountId)) {
-            grid.changed(grid.cluster(id)).name = "cluster-" + id;
+            transactions.changed(clusters.require(id)).name = "cluster-" + id;
         }
         return new Erasure(
                 List.of("jobs' commands, variables, secrets, folders, outputs and logs", "clusters' names"),
@@ -116,6 +131,8 @@ public record Departure(Grid grid) {
     }
 
     private List<Long> ids(String table, int accountId) {
-        return grid.sql().query("SELECT id FROM " + table + " WHERE account = ?", row -> row.getLong(1), accountId);
+        return transactions
+                .sql()
+                .query("SELECT id FROM " + table + " WHERE account = ?", row -> row.getLong(1), accountId);
     }
 }

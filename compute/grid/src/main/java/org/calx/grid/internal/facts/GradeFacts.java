@@ -2,20 +2,23 @@ package org.calx.grid.internal.facts;
 
 import java.math.BigDecimal;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.calx.grid.internal.state.Providers;
 import org.calx.grid.protocol.Enrolment.Grade;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.GradedNodes;
 
 /** Gives supervision the grades behind machines' credentials. */
-public record GradeFacts(Grid grid) {
+public record GradeFacts(Table<Cluster> clusters, Providers providers, Map<String, Node> nodesByGpu) {
     public GradedNodes answer(GradedNodes.Query query) {
-        Stream<Node> named = grid.clusters.open().stream()
+        Stream<Node> named = clusters.open().stream()
                 .filter(cluster -> cluster.id == query.clusterId())
                 .map(cluster -> cluster.nodes.get(query.name()));
-        return new GradedNodes(Stream.concat(named, query.gpus().stream().map(grid.gpus::get))
+        return new GradedNodes(Stream.concat(named, query.gpus().stream().map(nodesByGpu::get))
                 .filter(Objects::nonNull)
                 .filter(node -> !node.spec.uuids().isEmpty())
                 .distinct()
@@ -29,7 +32,7 @@ public record GradeFacts(Grid grid) {
         return new GradedNodes.Node(
                 node.accountId,
                 node.clusterId,
-                grid.providers.isAdmitted(node.cluster),
+                providers.isAdmitted(node.cluster),
                 node.cluster.simulated,
                 node.spec.model(),
                 node.spec.uuids().stream()

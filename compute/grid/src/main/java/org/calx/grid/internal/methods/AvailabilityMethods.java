@@ -86,7 +86,15 @@ final class AvailabilityMethods {
     AvailabilityMethods(GridService service, ServiceMethods<Grid> methods) {
         this.service = service;
         this.methods = methods;
-        listings = new Listings(service.grid);
+        listings = new Listings(
+                service.grid,
+                service.grid.clock,
+                service.grid.policy,
+                service.grid.customers,
+                service.grid.supply,
+                service.grid.leases,
+                service.grid.instances,
+                service.grid.offerEnds);
         downtimes = new Downtimes(
                 service.grid,
                 service.grid.clock,

@@ -29,6 +29,7 @@ import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.storage.DiskActions;
 import org.calx.grid.internal.storage.DiskCopies;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.storage.SavedFolders;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.state.Grid;
@@ -88,7 +89,7 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
 
     private void saving() {
         Grid grid = service.grid;
-        DiskCopies copies = new DiskCopies(grid);
+        DiskCopies copies = DiskParts.copies(grid);
         onDisk(
                 command(
                                 "save_disk",
@@ -136,7 +137,7 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
     private Disks.DiskView view(Instance instance, String keyId) {
         Grid grid = service.grid;
         DiskState state = instance.storage;
-        DiskCopies copies = new DiskCopies(grid);
+        DiskCopies copies = DiskParts.copies(grid);
         Optional<String> ticket = Optional.of(instance)
                 .filter(grid.ownership::mayEnter)
                 .map(_ -> grid.diskFiles.buyerTicket(instance.accountId, DiskFiles.spaceOf(instance), keyId));
@@ -207,7 +208,7 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private void forAgents() {
-        DiskCopies copies = new DiskCopies(service.grid);
+        DiskCopies copies = DiskParts.copies(service.grid);
         // A command, because public queries are rejected when the service is busy.
         methods.inMemory(
                 command(

@@ -77,7 +77,13 @@ public final class GridMethods {
                 .declare(api);
         new LeaseSync(service, methods).declare(api);
         new TitleSync(service.grid, service.grid.clock, service.grid.bookings, service.grid.nodes).declare(api);
-        SealedSecrets.declare(api, service.grid, service.tasks.secrets());
+        SealedSecrets.declare(
+                service.grid,
+                service.grid.runtime,
+                service.grid.accounts,
+                service.grid.allWorkloads,
+                api,
+                service.tasks.secrets());
         shareFacts(service, api, config);
         allowWhileRestricted(api);
     }
@@ -137,7 +143,9 @@ public final class GridMethods {
         MoneyFacts.CARD_DAYS.serveFromStore(
                 api, grid.runtime, (sql, query) -> new CardJournal(sql, grid.settings.currency()).days(query));
         SharedFacts.DECLARED_GROUPS.serve(api, _ -> grid.relations.declared());
-        SharedFacts.GRADED_NODES.serve(api, query -> grid.transact(() -> new GradeFacts(grid).answer(query)));
+        SharedFacts.GRADED_NODES.serve(
+                api,
+                query -> grid.transact(() -> new GradeFacts(grid.clusters, grid.providers, grid.gpus).answer(query)));
         SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
         SharedFacts.RENTED_STAKE.serve(
                 api,

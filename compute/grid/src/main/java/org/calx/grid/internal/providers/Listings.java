@@ -11,7 +11,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
-import org.calx.grid.market.InstanceRentals;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.OfferEnds;
+import org.calx.grid.internal.state.Supply;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeState;
@@ -23,14 +28,23 @@ import org.calx.grid.protocol.internal.Availability.NodeOffer;
 import org.calx.grid.protocol.internal.Availability.OfferTerms;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Table;
 import org.calx.grid.state.Texts;
 import org.calx.service.method.ApiException;
 
 /** Sets and shows whether machines are listed, and until when. */
-public record Listings(Grid grid) {
+public record Listings(
+        Transactions transactions,
+        GridClock clock,
+        MarketPolicy policy,
+        Customers customers,
+        Supply supply,
+        Table<Lease> leases,
+        Table<Instance> instances,
+        OfferEnds offerEnds) {
     /** A time beyond this is one in milliseconds. */
     private static final long MAX_END_S = Instant.parse("2200-01-01T00:00:00Z").getEpochSecond();
 
@@ -40,10 +54,13 @@ public record Listings(Grid grid) {
         if (terms.endS().isPresent() && !terms.listed()) {
             throw ApiException.invalid("terms.end_s", "needs listed to be true");
         }
-        if (terms.endS().filter(endS -> endS <= grid.nowS() || endS > MAX_END_S).isPresent()) {
+        if (terms.endS()
+                .filter(endS -> endS <= clock.nowS() || endS > MAX_END_S)
+                .isPresent()) {
             throw ApiException.invalid("terms.end_s", "must be a future time in seconds; unlist to stop at once");
         }
-        grid.changed(cluster)
+        transactions
+                .changed(cluster)
                 .calendar
                 .endsS
                 .keySet()
@@ -52,7 +69,7 @@ public record Listings(Grid grid) {
         (terms.listed() ? terms.endS() : Optional.of(UNLISTED_S))
                 .ifPresent(endS -> cluster.calendar.endsS.put(node, endS));
         // Waiting bids look again when a node changes.
-        cluster.nodes.values().stream().findFirst().ifPresent(grid::changed);
+        cluster.nodes.values().stream().findFirst().ifPresent(transactions::changed);
     }
 
     /**
@@ -70,9 +87,8 @@ public record Listings(Grid grid) {
     /** Returns what a provider sees of its cluster's listing. */
     public ClusterOffer view(Cluster cluster) {
         long endS = cluster.calendar.endS(ALL_NODES);
-        Map<Long, List<Instance>> keptByNode = grid.instances.open().stream()
-                .filter(each ->
-                        each.isPlaced() && each.clusterId == cluster.id && grid.leases.get(each.diskLeaseId) != null)
+        Map<Long, List<Instance>> keptByNode = instances.open().stream()
+                .filter(each -> each.isPlaced() && each.clusterId == cluster.id && leases.get(each.diskLeaseId) != null)
                 .collect(Collectors.groupingBy(each -> each.nodeId));
         return new ClusterOffer(
                 cluster.id,
@@ -80,10 +96,10 @@ public record Listings(Grid grid) {
                 date(endS),
                 List.copyOf(cluster.features),
                 maintenance(cluster),
-                Amounts.decimal(Objects.requireNonNullElse(cluster.storagePriceMicros, grid.storagePriceMicros)),
+                Amounts.decimal(Objects.requireNonNullElse(cluster.storagePriceMicros, policy.storagePriceMicros())),
                 Amounts.decimal(keptByNode.values().stream()
                         .flatMap(List::stream)
-                        .mapToLong(each -> Accruals.micros(grid.leases.get(each.diskLeaseId)))
+                        .mapToLong(each -> Accruals.micros(leases.get(each.diskLeaseId)))
                         .sum()),
                 cluster.nodes.values().stream()
                         .map(node -> view(node, keptByNode.getOrDefault(node.id, List.of())))
@@ -99,7 +115,7 @@ public record Listings(Grid grid) {
                 endS != UNLISTED_S,
                 date(endS),
                 node.spec.units(),
-                node.proofs.attested(grid.realS()).size(),
+                node.proofs.attested(clock.realS()).size(),
                 kept.stream().mapToLong(each -> each.diskGb).sum(),
                 disksUntilS(node, kept));
     }
@@ -110,13 +126,11 @@ public record Listings(Grid grid) {
         if (endS == Long.MAX_VALUE) {
             return Optional.empty();
         }
-        boolean sellsMore = endS > grid.nowS() && node.cluster.features.contains(Syncing.DISKS);
+        boolean sellsMore = endS > clock.nowS() && node.cluster.features.contains(Syncing.DISKS);
         return Stream.concat(
-                        Stream.of(endS + InstanceRentals.FETCH_S).filter(_ -> sellsMore),
+                        Stream.of(endS + OfferEnds.FETCH_S).filter(_ -> sellsMore),
                         kept.stream()
-                                .map(each -> Math.max(
-                                        grid.leases.get(each.diskLeaseId).endS,
-                                        InstanceRentals.maxDiskEndS(grid, each))))
+                                .map(each -> Math.max(leases.get(each.diskLeaseId).endS, offerEnds.maxDiskEndS(each))))
                 .max(Long::compare);
     }
 
@@ -128,19 +142,19 @@ public record Listings(Grid grid) {
             return Optional.ofNullable(node.health)
                     .flatMap(health -> health.reason().map(Texts::line))
                     .orElse("its agent says so");
-        } else if (endS <= grid.nowS()) {
+        } else if (endS <= clock.nowS()) {
             return endS == UNLISTED_S ? "it is unlisted" : "its offer has ended";
-        } else if (node.hasMaintenance(grid.nowS(), grid.nowS() + 1)) {
+        } else if (node.hasMaintenance(clock.nowS(), clock.nowS() + 1)) {
             return "it is under maintenance";
-        } else if (node.isVoided() || node.gradeExpiresS() <= grid.realS()) {
+        } else if (node.isVoided() || node.gradeExpiresS() <= clock.realS()) {
             return "it has no valid grade";
         } else if (node.mixedOwners || node.reclaimed) {
             return "another account has title to its GPUs";
-        } else if (!node.isSellable(GradeClass.C, grid.clock)) {
+        } else if (!node.isSellable(GradeClass.C, clock)) {
             return "its readings are unusual";
-        } else if (!grid.providers.isAdmitted(node.cluster)) {
+        } else if (!supply.providers().isAdmitted(node.cluster)) {
             return "the operator has not admitted the account as a provider";
-        } else if (!grid.maySell(node.accountId)) {
+        } else if (!customers.maySell(node.accountId)) {
             return "the account owes money, or is restricted";
         }
         return node.cluster.prices.keySet().stream().anyMatch(node.spec.model()::equalsIgnoreCase)
@@ -150,8 +164,9 @@ public record Listings(Grid grid) {
 
     /** One row for each cluster and model that is on offer. */
     public List<Listing> all() {
-        return grid.clusters.open().stream()
-                .filter(cluster -> grid.maySell(cluster.accountId) && grid.providers.isAdmitted(cluster))
+        return supply.clusters().open().stream()
+                .filter(cluster -> customers.maySell(cluster.accountId)
+                        && supply.providers().isAdmitted(cluster))
                 .flatMap(cluster -> cluster.prices.keySet().stream().map(model -> listing(cluster, model)))
                 .filter(listing -> listing.units() > 0)
                 .toList();
@@ -159,7 +174,7 @@ public record Listings(Grid grid) {
 
     private Listing listing(Cluster cluster, String model) {
         List<Node> nodes = cluster.pool(model).nodes.stream()
-                .filter(node -> node.isSellable(GradeClass.C, grid.clock) && node.isListed(grid.nowS() + 1))
+                .filter(node -> node.isSellable(GradeClass.C, clock) && node.isListed(clock.nowS() + 1))
                 .toList();
         return new Listing(
                 cluster.name,
@@ -167,7 +182,7 @@ public record Listings(Grid grid) {
                 model,
                 nodes.stream().mapToInt(node -> node.spec.units()).sum(),
                 nodes.stream()
-                        .mapToInt(node -> node.proofs.attested(grid.realS()).size())
+                        .mapToInt(node -> node.proofs.attested(clock.realS()).size())
                         .sum(),
                 date(nodes.stream()
                         .mapToLong(node -> cluster.calendar.endS(node.spec.name()))
@@ -178,7 +193,7 @@ public record Listings(Grid grid) {
 
     private List<MaintenanceView> maintenance(Cluster cluster) {
         return cluster.calendar.maintenance.stream()
-                .filter(window -> window.toS() > grid.nowS())
+                .filter(window -> window.toS() > clock.nowS())
                 .map(window -> new MaintenanceView(
                         window.id(),
                         Optional.of(window.node()).filter(name -> !name.isEmpty()),

@@ -3,30 +3,33 @@ package org.calx.grid.internal.recovery;
 import java.util.List;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ForwardDeals;
 import org.calx.grid.internal.state.Tender;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Auction;
 import org.calx.grid.state.Conversion;
 import org.calx.grid.state.Document;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.Outage;
-import org.calx.service.store.Transaction;
 
-/** Postpones the stored deadlines of the compute market by an outage. Periods that run from a fact ask {@link Grid#outages} instead. */
-public record OutageDeadlines(Grid grid, Outage outage) {
-    /** @param outage in the venue's time */
-    public static void postpone(Grid grid, Transaction sql, Outage outage) {
-        OutageDeadlines deadlines = new OutageDeadlines(
-                grid, grid.followsVenueClock() ? outage : grid.runtime.gaps().inRealTime(outage));
-        grid.transact(sql, () -> {
-            grid.leases.open().forEach(deadlines::ofLease);
-            grid.contracts.open().forEach(deadlines::ofContract);
-            deadlines.ofSales();
-            deadlines.ofStorage();
-            return null;
-        });
+/** Postpones the stored deadlines of the compute market by an outage. Periods that run from a fact ask {@code GridClock.outages} instead. */
+public record OutageDeadlines(
+        Transactions transactions,
+        Table<Account> accounts,
+        Table<Lease> leases,
+        ForwardDeals forwardDeals,
+        Table<Auction> auctions,
+        Table<Instance> instances,
+        Outage outage) {
+    /** Postpones them in the open transaction. The outage must be in the time of leases. */
+    public void postpone() {
+        leases.open().forEach(this::ofLease);
+        forwardDeals.contracts().open().forEach(this::ofContract);
+        ofSales();
+        ofStorage();
     }
 
     private void ofLease(Lease lease) {
@@ -34,7 +37,7 @@ public record OutageDeadlines(Grid grid, Outage outage) {
     }
 
     private void ofContract(FirmContract contract) {
-        grid.changed(contract);
+        transactions.changed(contract);
         contract.paymentDueS = outage.postpone(contract.paymentDueS);
         contract.cureDueS = outage.postpone(contract.cureDueS);
         for (FirmContract.Party party : List.of(contract.buyer, contract.provider)) {
@@ -50,24 +53,24 @@ public record OutageDeadlines(Grid grid, Outage outage) {
 
     /** Bidding must still end before the hours begin. */
     private void ofSales() {
-        for (Tender tender : grid.tenders.open()) {
+        for (Tender tender : forwardDeals.tenders().open()) {
             tender.expiresS = laterUpTo(tender, tender.expiresS, tender.terms.startS());
         }
-        for (Auction auction : grid.auctions.open()) {
+        for (Auction auction : auctions.open()) {
             auction.closesS = laterUpTo(
-                    auction, auction.closesS, grid.leases.find(auction.leaseId).orElseThrow().startS);
+                    auction, auction.closesS, leases.find(auction.leaseId).orElseThrow().startS);
         }
-        for (Conversion conversion : grid.conversions.open()) {
+        for (Conversion conversion : forwardDeals.conversions().open()) {
             // Its deposit pays only for the hours up to the old deadline.
             conversion.dueByS = laterUpTo(conversion, conversion.dueByS, conversion.startS);
         }
     }
 
     private void ofStorage() {
-        for (Account account : grid.accounts.open()) {
+        for (Account account : accounts.open()) {
             account.volumesDueS = later(account, account.volumesDueS);
         }
-        for (Instance instance : grid.instances.open()) {
+        for (Instance instance : instances.open()) {
             instance.storage.copyDueS = later(instance, instance.storage.copyDueS);
         }
     }
@@ -79,7 +82,7 @@ public record OutageDeadlines(Grid grid, Outage outage) {
     private long laterUpTo(Document document, long dueS, long limitS) {
         long laterS = Math.min(outage.postpone(dueS), Math.max(dueS, limitS));
         if (laterS != dueS) {
-            grid.changed(document);
+            transactions.changed(document);
         }
         return laterS;
     }

@@ -16,6 +16,10 @@ import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.RunBatch;
 import org.calx.grid.api.internal.Serving.ReplicaState;
 import org.calx.grid.api.internal.Serving.ReplicaView;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.job.Batches;
 import org.calx.grid.job.TaskRunner;
 import org.calx.grid.protocol.Work.JobState;
@@ -23,10 +27,10 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Deployment.Replica;
 import org.calx.grid.state.Digests;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Ownership;
+import org.calx.grid.state.Table;
 import org.calx.service.account.Notice;
 import org.calx.service.method.ApiException;
 
@@ -48,7 +52,11 @@ final class Replicas {
     /** How long a provider may take to start a replica, which includes pulling its image. */
     private static final long MAX_START_S = Amounts.HOUR_S;
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final Parties parties;
+    private final Table<Lease> leases;
+    private final Workloads workloads;
     private final TaskRunner tasks;
     private final Endpoints endpoints;
     private final ServiceBudgets budgets;
@@ -57,8 +65,20 @@ final class Replicas {
     private final Map<Long, Long> stoppedSByJob = new HashMap<>();
     private final Map<Long, Autoscaler> scalers = new HashMap<>();
 
-    Replicas(TaskRunner tasks, Endpoints endpoints, ServiceBudgets budgets) {
-        grid = tasks.grid();
+    Replicas(
+            Transactions transactions,
+            GridClock clock,
+            Parties parties,
+            Table<Lease> leases,
+            Workloads workloads,
+            TaskRunner tasks,
+            Endpoints endpoints,
+            ServiceBudgets budgets) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.parties = parties;
+        this.leases = leases;
+        this.workloads = workloads;
         this.tasks = tasks;
         this.endpoints = endpoints;
         this.budgets = budgets;
@@ -66,29 +86,30 @@ final class Replicas {
     }
 
     void doWork() {
-        for (long id : grid.deployments.open().stream().map(each -> each.id).toList()) {
+        for (long id :
+                workloads.deployments().open().stream().map(each -> each.id).toList()) {
             // A rejected start reloads all documents.
-            Deployment service = grid.deployments.get(id);
+            Deployment service = workloads.deployments().get(id);
             List.copyOf(service.replicas).forEach(replica -> watch(service, replica));
             if (budgets.isDue(service)) {
                 change(service, () -> budgets.update(service));
             }
             scale(service);
             drain(service);
-            if (isMissing(service) && halt(service).isEmpty() && grid.realS() >= service.retryS) {
+            if (isMissing(service) && halt(service).isEmpty() && clock.realS() >= service.retryS) {
                 tryStart(service);
             } else if (!service.isHalted && halt(service).isPresent()) {
                 change(service, () -> notifyHalt(service));
             }
         }
-        healthByJob.keySet().removeIf(jobId -> grid.jobs.get(jobId) == null);
-        stoppedSByJob.keySet().removeIf(jobId -> grid.jobs.get(jobId) == null);
-        scalers.keySet().removeIf(id -> grid.deployments.get(id) == null);
+        healthByJob.keySet().removeIf(jobId -> workloads.jobs().get(jobId) == null);
+        stoppedSByJob.keySet().removeIf(jobId -> workloads.jobs().get(jobId) == null);
+        scalers.keySet().removeIf(id -> workloads.deployments().get(id) == null);
     }
 
     private void change(Deployment service, Runnable work) {
-        grid.transact(() -> {
-            grid.changed(service);
+        transactions.transact(() -> {
+            transactions.changed(service);
             work.run();
             return null;
         });
@@ -97,14 +118,15 @@ final class Replicas {
     /** A notice holds no text of a customer's, so it names no service. */
     private void notifyHalt(Deployment service) {
         service.isHalted = true;
-        grid.notifier.add(
-                service.accountId,
-                "service " + service.id + " halted " + service.starts,
-                Notice.of(Notice.Topic.RENTAL_ENDING).inState("service_halted"));
+        parties.notifier()
+                .add(
+                        service.accountId,
+                        "service " + service.id + " halted " + service.starts,
+                        Notice.of(Notice.Topic.RENTAL_ENDING).inState("service_halted"));
     }
 
     private void watch(Deployment service, Replica replica) {
-        Job job = grid.jobs.get(replica.jobId);
+        Job job = workloads.jobs().get(replica.jobId);
         if (job == null) {
             change(service, () -> onEnded(service, replica));
             return;
@@ -112,16 +134,16 @@ final class Replicas {
         if (job.leaseId != replica.leaseId) {
             change(service, () -> replica.leaseId = job.leaseId);
         }
-        Lease lease = grid.leases.get(job.leaseId);
+        Lease lease = leases.get(job.leaseId);
         if (lease != null && lease.preemptedS > 0) {
             change(service, () -> retire(service, replica, "it was preempted"));
             return;
         }
-        if (lease != null && !job.hasRun && grid.nowS() >= grid.outages().endS(lease.startS, MAX_START_S)) {
+        if (lease != null && !job.hasRun && clock.nowS() >= clock.outages().endS(lease.startS, MAX_START_S)) {
             change(service, () -> fail(service, replica, "its provider has not started it within an hour"));
             return;
         }
-        long nowS = grid.realS();
+        long nowS = clock.realS();
         if (lease != null && job.hasRun && job.state != JobState.RUNNING) {
             // No health check reaches it. A new attempt may have to pull its image on another node.
             long stoppedS = stoppedSByJob.computeIfAbsent(job.id, _ -> nowS);
@@ -151,10 +173,10 @@ final class Replicas {
     }
 
     private void onEnded(Deployment service, Replica replica) {
-        Job job = grid.jobs.find(replica.jobId).orElseThrow();
+        Job job = workloads.jobs().find(replica.jobId).orElseThrow();
         if (job.state == JobState.CANCELLED) {
             retire(service, replica, Objects.requireNonNullElse(job.message, "it was cancelled"));
-            service.retryS = grid.realS() + PAUSE_S;
+            service.retryS = clock.realS() + PAUSE_S;
         } else {
             fail(
                     service,
@@ -167,13 +189,12 @@ final class Replicas {
         boolean wasStable = health(replica).filter(ReplicaHealth::isStable).isPresent();
         if (!wasStable && replica.version == service.version && replica.drainingS == 0) {
             service.failures++;
-            service.retryS = grid.realS() + PAUSE_S * Math.ceilDiv(service.failures, Math.max(1, wanted(service)));
+            service.retryS = clock.realS() + PAUSE_S * Math.ceilDiv(service.failures, Math.max(1, wanted(service)));
         }
         if (replica.version == service.version) {
-            service.failedS.values().removeIf(timeS -> grid.realS() - timeS >= AVOID_S);
-            grid.leases
-                    .find(grid.jobs.find(replica.jobId).orElseThrow().leaseId)
-                    .ifPresent(lease -> service.failedS.put(lease.clusterId, grid.realS()));
+            service.failedS.values().removeIf(timeS -> clock.realS() - timeS >= AVOID_S);
+            leases.find(workloads.jobs().find(replica.jobId).orElseThrow().leaseId)
+                    .ifPresent(lease -> service.failedS.put(lease.clusterId, clock.realS()));
         }
         retire(service, replica, reason);
     }
@@ -181,7 +202,7 @@ final class Replicas {
     /** The latest first, so that the clusters take turns when all have failed. */
     private List<Long> avoided(Deployment service) {
         return service.failedS.entrySet().stream()
-                .filter(failure -> grid.realS() - failure.getValue() < AVOID_S)
+                .filter(failure -> clock.realS() - failure.getValue() < AVOID_S)
                 .sorted(Map.Entry.<Long, Long>comparingByValue().reversed())
                 .limit(MAX_AVOIDED)
                 .map(Map.Entry::getKey)
@@ -190,12 +211,12 @@ final class Replicas {
 
     /** Ends a replica's job, and with it the lease. */
     void retire(Deployment service, Replica replica, String reason) {
-        Job job = grid.jobs.find(replica.jobId).orElseThrow();
+        Job job = workloads.jobs().find(replica.jobId).orElseThrow();
         if (job.isOpen()) {
             tasks.jobs().cancel(job);
             job.message = "ended by its service: " + reason;
         }
-        grid.changed(service).replicas.remove(replica);
+        transactions.changed(service).replicas.remove(replica);
         if (job.leaseId != 0) {
             service.unsettled.add(job.leaseId);
         }
@@ -211,7 +232,7 @@ final class Replicas {
                         service.spec.scaling(),
                         service.wanted,
                         endpoints.requests(service.accountId, service.endpoint()),
-                        grid.realS());
+                        clock.realS());
         if (wanted != service.wanted) {
             change(service, () -> service.wanted = wanted);
         }
@@ -235,7 +256,7 @@ final class Replicas {
                         beyond(current, wanted(service)).stream(),
                         beyond(active(service, false), wanted(service) - ready).stream())
                 .collect(Collectors.toSet());
-        long nowS = grid.realS();
+        long nowS = clock.realS();
         for (Replica replica : List.copyOf(service.replicas)) {
             if (surplus.contains(replica)) {
                 change(service, () -> replica.drainingS = nowS);
@@ -268,7 +289,7 @@ final class Replicas {
         if (!isMissing(service)) {
             return Optional.empty();
         }
-        if (grid.ownership.isPaused(service)) {
+        if (parties.ownership().isPaused(service)) {
             return Optional.of(Ownership.ORPHANED);
         }
         if (hasFailed(service)) {
@@ -283,16 +304,16 @@ final class Replicas {
     private void tryStart(Deployment service) {
         try {
             change(service, () -> {
-                grid.actor.set(service.accountId, service.userId);
+                parties.actor().set(service.accountId, service.userId);
                 startMissing(service);
             });
         } catch (ApiException e) {
-            Deployment stored = grid.deployments.get(service.id);
+            Deployment stored = workloads.deployments().get(service.id);
             change(stored, () -> {
                 stored.message = "no replica can start: " + e.reason();
                 stored.failures +=
                         GridErrors.LIMIT_REACHED.equals(e.error()) || GridErrors.OVER_BUDGET.equals(e.error()) ? 0 : 1;
-                stored.retryS = grid.realS() + REFUSAL_PAUSE_S;
+                stored.retryS = clock.realS() + REFUSAL_PAUSE_S;
             });
         }
     }
@@ -345,7 +366,7 @@ final class Replicas {
 
     /** Whether it may take requests. */
     boolean isReady(Replica replica) {
-        Job job = grid.jobs.get(replica.jobId);
+        Job job = workloads.jobs().get(replica.jobId);
         return job != null
                 && job.state == JobState.RUNNING
                 && replica.drainingS == 0
@@ -355,7 +376,7 @@ final class Replicas {
     }
 
     ReplicaView view(Replica replica) {
-        Job job = grid.jobs.find(replica.jobId).orElseThrow();
+        Job job = workloads.jobs().find(replica.jobId).orElseThrow();
         ReplicaState state = replica.drainingS != 0
                 ? ReplicaState.DRAINING
                 : isReady(replica)

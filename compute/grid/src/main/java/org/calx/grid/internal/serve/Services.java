@@ -62,7 +62,8 @@ public final class Services {
         this.endpoints = endpoints;
         this.renewals = renewals;
         budgets = new ServiceBudgets(grid, grid.clock, grid.leases, renewals);
-        replicas = new Replicas(tasks, endpoints, budgets);
+        replicas =
+                new Replicas(grid, grid.clock, grid.parties, grid.leases, grid.allWorkloads, tasks, endpoints, budgets);
         endpoints.alsoPublish(() -> grid.deployments.open().stream()
                 .filter(Deployment::isOpen)
                 .map(this::endpoint)

@@ -32,7 +32,8 @@ public record CardDesk(Grid grid, Cards cards, Optional<CardWorker> worker) {
                 return grid.transact(() -> work.apply(grid.sql()));
             }
         });
-        GridCardHost host = new GridCardHost(grid);
+        GridCardHost host = new GridCardHost(
+                grid, grid.clock, grid.runtime, grid.settings, grid.parties, grid.cardCredit, grid.unclaimed);
         Cards cards = new Cards(host, settings);
         return new CardDesk(grid, cards, settings.map(_ -> new CardWorker(host, cards, clock)));
     }

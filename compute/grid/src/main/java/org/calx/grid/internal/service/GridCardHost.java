@@ -3,57 +3,68 @@ package org.calx.grid.internal.service;
 import java.util.function.Supplier;
 import org.calx.grid.internal.card.CardHost;
 import org.calx.grid.internal.state.CardCredit;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Unclaimed;
 import org.calx.grid.state.Actor;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Settings;
 import org.calx.model.Currency;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.store.Transaction;
 
 /** Gives card payments their part of the market. */
-record GridCardHost(Grid grid) implements CardHost {
+record GridCardHost(
+        Transactions transactions,
+        GridClock clock,
+        ServiceRuntime allRuntime,
+        Settings settings,
+        Parties parties,
+        CardCredit allCardCredit,
+        Unclaimed allUnclaimed)
+        implements CardHost {
     @Override
     public ServiceRuntime runtime() {
-        return grid.runtime;
+        return allRuntime;
     }
 
     @Override
     public CardCredit cardCredit() {
-        return grid.cardCredit;
+        return allCardCredit;
     }
 
     @Override
     public Unclaimed unclaimed() {
-        return grid.unclaimed;
+        return allUnclaimed;
     }
 
     @Override
     public Actor actor() {
-        return grid.actor;
+        return parties.actor();
     }
 
     @Override
     public Currency currency() {
-        return grid.settings.currency();
+        return settings.currency();
     }
 
     @Override
     public long realS() {
-        return grid.realS();
+        return clock.realS();
     }
 
     @Override
     public boolean isActive(int accountId) {
-        return grid.isActive(accountId);
+        return parties.customers().isActive(accountId);
     }
 
     @Override
     public Transaction sql() {
-        return grid.sql();
+        return transactions.sql();
     }
 
     @Override
     public <T> T transact(Supplier<T> work) {
-        return grid.transact(work);
+        return transactions.transact(work);
     }
 }

@@ -185,11 +185,20 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         renewals = new Renewals(grid, leases, pricing);
         services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
-        savedFolders = new SavedFolders(grid);
+        savedFolders = new SavedFolders(
+                grid,
+                grid.clock,
+                grid.runtime,
+                grid.parties,
+                grid.clusters,
+                grid.leases,
+                grid.jobs,
+                () -> grid.diskFiles);
         instances = new Instances(grid, rentals, renewals, jobs, secrets);
         instanceWatch = new InstanceWatch(grid, instances, rentals);
         routeHolds();
-        departure = new Departure(grid);
+        departure =
+                new Departure(grid, grid.customers, grid.clusters, grid.leases, grid.forwardDeals, grid.allWorkloads);
         monthUsage = new MonthUsage(grid, grid.clock, grid.settings, grid.leases, grid.conversions);
         overview = new Overview(grid, monthUsage);
         dealHolds = new DealHolds(grid);
@@ -269,7 +278,20 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
 
     @Override
     public void onOutage(Transaction transaction, Outage outage) {
-        OutageDeadlines.postpone(grid, transaction, outage);
+        Outage inLeaseTime =
+                grid.followsVenueClock() ? outage : grid.runtime.gaps().inRealTime(outage);
+        grid.transact(transaction, () -> {
+            new OutageDeadlines(
+                            grid,
+                            grid.accounts,
+                            grid.leases,
+                            grid.forwardDeals,
+                            grid.auctions,
+                            grid.instances,
+                            inLeaseTime)
+                    .postpone();
+            return null;
+        });
     }
 
     @Override

@@ -1,10 +1,10 @@
 package org.calx.grid.internal.state;
 
-import org.calx.grid.state.Grid;
-import org.calx.grid.state.Settings;
 import java.util.List;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Needing;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Settings;
 import org.calx.service.internal.tax.TaxRules;
 
 /** A read-only view of what the operator has configured. The values are public fields of {@link Grid}, and are set after its construction. */
@@ -12,29 +12,47 @@ public final class MarketPolicy {
     private final Grid grid;
 
     /** Reads this grid's configuration. */
-    public MarketPolicy(Grid grid) { this.grid = grid; }
+    public MarketPolicy(Grid grid) {
+        this.grid = grid;
+    }
 
-/** Returns the timeouts, fees and currency. */
-public Settings settings() { return grid.settings; }
+    /** Returns the timeouts, fees and currency. */
+    public Settings settings() {
+        return grid.settings;
+    }
 
-/** Returns who pays which rate of tax. */
-public TaxRules taxRules() { return grid.taxRules; }
+    /** Returns who pays which rate of tax. */
+    public TaxRules taxRules() {
+        return grid.taxRules;
+    }
 
-/** Returns the commission on new leases. */
-public Commission commission() { return grid.commission; }
+    /** Returns the commission on new leases. */
+    public Commission commission() {
+        return grid.commission;
+    }
 
-/** Returns whether new leases bind their providers. */
-public boolean hasFirmLeases() { return grid.hasFirmLeases; }
+    /** Returns whether new leases bind their providers. */
+    public boolean hasFirmLeases() {
+        return grid.hasFirmLeases;
+    }
 
-/** Returns the default price of a disk, for a GB and a month. */
-public long storagePriceMicros() { return grid.storagePriceMicros; }
+    /** Returns the default price of a disk, for a GB and a month. */
+    public long storagePriceMicros() {
+        return grid.storagePriceMicros;
+    }
 
-/** Returns the starting points for instances. */
-public List<Template> templates() { return grid.templates; }
+    /** Returns the starting points for instances. */
+    public List<Template> templates() {
+        return grid.templates;
+    }
 
-/** Returns the starting points for instances, with their needs and images. */
-public List<Needing.Template> fullTemplates() { return grid.fullTemplates; }
+    /** Returns the starting points for instances, with their needs and images. */
+    public List<Needing.Template> fullTemplates() {
+        return grid.fullTemplates;
+    }
 
-/** Returns the images of jobs that name none. */
-public DefaultImages defaultImages() { return grid.defaultImages; }
+    /** Returns the images of jobs that name none. */
+    public DefaultImages defaultImages() {
+        return grid.defaultImages;
+    }
 }

@@ -4,15 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.DiskState;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Supply;
+import org.calx.grid.internal.state.Tenancies;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Texts;
@@ -20,7 +26,14 @@ import org.calx.service.account.Notice;
 import org.calx.service.method.ApiException;
 
 /** Decides when an instance's disk is saved, and keeps its one copy at the venue. Methods that change something need a transaction. */
-public record DiskCopies(Grid grid) {
+public record DiskCopies(
+        Transactions transactions,
+        GridClock clock,
+        Parties parties,
+        Supply supply,
+        Tenancies tenancies,
+        Workloads workloads,
+        Supplier<DiskFiles> diskFiles) {
     /** How long a copy is kept once no provider has the disk. */
     private static final long KEPT_S = Duration.ofDays(30).toSeconds();
 
@@ -72,14 +85,15 @@ public record DiskCopies(Grid grid) {
     /** Whether there is a copy with all its pieces. */
     public boolean isWhole(Instance instance) {
         return instance.storage.copy != null
-                && grid.diskFiles
+                && diskFiles
+                        .get()
                         .wholeBytes(instance.accountId, DiskFiles.spaceOf(instance), instance.storage.copy.archive())
                         .isPresent();
     }
 
     /** Whether its provider can save the disk now. */
     public boolean canSave(Instance instance) {
-        Node node = grid.nodes.get(instance.nodeId);
+        Node node = supply.nodes().get(instance.nodeId);
         return instance.isPlaced()
                 && instance.hasDisk
                 && !instance.isDiskMissing
@@ -90,13 +104,13 @@ public record DiskCopies(Grid grid) {
 
     /** Whether the disk's node is off the market, or soon will be. */
     public boolean isLeaving(Instance instance) {
-        Node node = grid.nodes.get(instance.nodeId);
+        Node node = supply.nodes().get(instance.nodeId);
         return instance.isPlaced()
                 && node != null
                 && (node.reclaimed
-                        || node.cluster.calendar.endS(node.spec.name()) <= grid.nowS() + LEAVING_S
-                        || !grid.isActive(node.accountId)
-                        || grid.providers.admission(node.accountId) == Admission.WITHDRAWN);
+                        || node.cluster.calendar.endS(node.spec.name()) <= clock.nowS() + LEAVING_S
+                        || !parties.customers().isActive(node.accountId)
+                        || supply.providers().admission(node.accountId) == Admission.WITHDRAWN);
     }
 
     /** Whether its provider is to save the disk now. */
@@ -111,7 +125,7 @@ public record DiskCopies(Grid grid) {
 
     /** What a cluster is to save and restore. */
     public Saving.DiskTransfers transfers(Cluster cluster) {
-        List<Instance> own = grid.instances.open().stream()
+        List<Instance> own = workloads.instances().open().stream()
                 .filter(instance -> instance.clusterId == cluster.id && instance.isPlaced())
                 .toList();
         return new Saving.DiskTransfers(
@@ -130,7 +144,7 @@ public record DiskCopies(Grid grid) {
 
     /** Takes an agent's report on one of its {@link #transfers}, and returns the ticket for that. */
     public String onCall(Cluster cluster, Saving.MoveDisk call) {
-        Instance instance = grid.instances.get(call.diskId() >> Instance.DISK_RANDOM_BITS);
+        Instance instance = workloads.instances().get(call.diskId() >> Instance.DISK_RANDOM_BITS);
         boolean isSave = call.version() != 0
                 || call.archive().isPresent()
                 || call.problem().isPresent();
@@ -148,33 +162,34 @@ public record DiskCopies(Grid grid) {
                 notify(
                         instance,
                         "disk_not_saved",
-                        grid.leases.find(instance.diskLeaseId).orElseThrow().endS);
+                        tenancies.leases().find(instance.diskLeaseId).orElseThrow().endS);
             }
-            grid.changed(instance).storage.problem =
+            transactions.changed(instance).storage.problem =
                     "its disk is not saved: " + Texts.line(call.problem().get());
 
             // Half an upload must not block the account's other files. Otherwise the next try resumes it.
-            if (grid.diskFiles.freeBytes(instance.accountId) < Pieces.MAX_BYTES) {
+            if (diskFiles.get().freeBytes(instance.accountId) < Pieces.MAX_BYTES) {
                 tidy(instance);
             }
         }
-        return grid.diskFiles.agentTicket(instance.accountId, DiskFiles.spaceOf(instance), isSave);
+        return diskFiles.get().agentTicket(instance.accountId, DiskFiles.spaceOf(instance), isSave);
     }
 
     private void take(Instance instance, Saving.MoveDisk call) {
         String archive = call.archive().orElseThrow();
-        long bytes = grid.diskFiles
+        long bytes = diskFiles
+                .get()
                 .wholeBytes(instance.accountId, DiskFiles.spaceOf(instance), archive)
                 .orElseThrow(() -> ApiException.invalid("archive", "is not the id of a complete upload"));
         if (call.imageDigest().filter(digest -> !digest.matches(Saving.DIGEST)).isPresent()) {
             throw ApiException.invalid("image_digest", "must be sha256: and 64 hex digits");
         }
-        new DiskRent(grid).onSaved(instance);
-        DiskState state = grid.changed(instance).storage;
+        new DiskRent(transactions, clock, supply.nodes(), tenancies, workloads.instances()).onSaved(instance);
+        DiskState state = transactions.changed(instance).storage;
         state.copy = new DiskState.Copy(
                 archive,
                 bytes,
-                grid.nowS(),
+                clock.nowS(),
                 call.version(),
                 instance.image,
                 call.imageDigest().orElse(null));
@@ -186,9 +201,9 @@ public record DiskCopies(Grid grid) {
 
     /** Takes a copy that may lack something, as after lost commits. The disk is saved again before it is given up. */
     public void recover(Instance instance, String archive, long bytes) {
-        DiskState.Copy known = grid.changed(instance).storage.copy;
+        DiskState.Copy known = transactions.changed(instance).storage.copy;
         instance.storage.copy = known == null
-                ? new DiskState.Copy(archive, bytes, grid.nowS(), 0, instance.image, null)
+                ? new DiskState.Copy(archive, bytes, clock.nowS(), 0, instance.image, null)
                 : new DiskState.Copy(archive, bytes, known.savedS(), 0, known.image(), known.imageDigest());
         if (!instance.isKept()) {
             onDiskGone(instance);
@@ -209,7 +224,7 @@ public record DiskCopies(Grid grid) {
             throw GridErrors.WRONG_STATE.because(
                     instance.name + " has no disk yet, or its provider's agent is offline or too old to save one");
         }
-        DiskState state = grid.changed(instance).storage;
+        DiskState state = transactions.changed(instance).storage;
         state.isSaveRequested = !isDone;
         state.isReleaseRequested = isReleased && instance.isPlaced();
         state.isCopyWanted |= !isReleased;
@@ -218,7 +233,7 @@ public record DiskCopies(Grid grid) {
 
     /** Ends what was waiting for a stopped disk. */
     public void onStart(Instance instance) {
-        DiskState state = grid.changed(instance).storage;
+        DiskState state = transactions.changed(instance).storage;
         state.isReleaseRequested = false;
         state.isMoving = false;
         state.movePriceMicros = 0;
@@ -232,7 +247,7 @@ public record DiskCopies(Grid grid) {
         state.isLeavingAnnounced = false;
         state.isReminded = false;
         state.problem = null;
-        state.copyDueS = grid.nowS() + KEPT_S;
+        state.copyDueS = clock.nowS() + KEPT_S;
     }
 
     /** Makes the next start take the image's tag, because the registry no longer has the very image of the copy. */
@@ -247,7 +262,7 @@ public record DiskCopies(Grid grid) {
 
     /** Deletes the copy, and calls off a save that its owner has asked for. */
     public void delete(Instance instance) {
-        DiskState state = grid.changed(instance).storage;
+        DiskState state = transactions.changed(instance).storage;
         state.copy = null;
         state.copyDueS = 0;
         state.isCopyWanted = false;
@@ -259,7 +274,7 @@ public record DiskCopies(Grid grid) {
 
     private void tidy(Instance instance) {
         DiskState.Copy copy = instance.storage.copy;
-        grid.diskFiles.retain(instance.accountId, DiskFiles.spaceOf(instance), copy == null ? null : copy.archive());
+        diskFiles.get().retain(instance.accountId, DiskFiles.spaceOf(instance), copy == null ? null : copy.archive());
     }
 
     /** The work that time or the provider has made due, to be run in a transaction. */
@@ -275,12 +290,12 @@ public record DiskCopies(Grid grid) {
     }
 
     private void announceLeaving(Instance instance) {
-        grid.changed(instance).storage.isLeavingAnnounced = isLeaving(instance);
+        transactions.changed(instance).storage.isLeavingAnnounced = isLeaving(instance);
         if (instance.storage.isLeavingAnnounced) {
             notify(
                     instance,
                     "provider_leaving",
-                    grid.leases.find(instance.diskLeaseId).orElseThrow().endS);
+                    tenancies.leases().find(instance.diskLeaseId).orElseThrow().endS);
         }
     }
 
@@ -292,35 +307,40 @@ public record DiskCopies(Grid grid) {
                 && instance.hasRun
                 && canSave(instance);
         if (isSpare != (state.copyDueS != 0)) {
-            return Optional.of(() -> grid.changed(instance).storage.copyDueS = isSpare ? grid.nowS() + REMINDER_S : 0);
+            return Optional.of(
+                    () -> transactions.changed(instance).storage.copyDueS = isSpare ? clock.nowS() + REMINDER_S : 0);
         }
-        return isSpare && grid.nowS() >= state.copyDueS ? Optional.of(() -> delete(instance)) : Optional.empty();
+        return isSpare && clock.nowS() >= state.copyDueS ? Optional.of(() -> delete(instance)) : Optional.empty();
     }
 
     private Optional<Runnable> onlyCopyStep(Instance instance) {
         DiskState state = instance.storage;
-        if (!grid.isActive(instance.accountId)) {
+        if (!parties.customers().isActive(instance.accountId)) {
             // A restricted account cannot start it, and gets a new reminder afterwards.
             return state.isReminded
-                    ? Optional.of(() -> grid.changed(instance).storage.isReminded = false)
+                    ? Optional.of(() -> transactions.changed(instance).storage.isReminded = false)
                     : Optional.empty();
         }
-        if (!state.isReminded && grid.nowS() >= state.copyDueS - REMINDER_S) {
+        if (!state.isReminded && clock.nowS() >= state.copyDueS - REMINDER_S) {
             return Optional.of(() -> {
                 // Counted from now, since the service may have been down.
-                grid.changed(instance).storage.copyDueS = grid.nowS() + REMINDER_S;
+                transactions.changed(instance).storage.copyDueS = clock.nowS() + REMINDER_S;
                 state.isReminded = true;
                 notify(instance, "copy_expiring", state.copyDueS);
             });
         }
-        return grid.nowS() < state.copyDueS
+        return clock.nowS() < state.copyDueS
                 ? Optional.empty()
                 : Optional.of(() -> {
                     delete(instance);
-                    instance.goneS = grid.nowS();
-                    grid.workloads.move(
-                            instance, InstanceState.EXPIRED, "the time for which its saved disk was kept has ended");
-                    notify(instance, "disk_deleted", grid.nowS());
+                    instance.goneS = clock.nowS();
+                    workloads
+                            .states()
+                            .move(
+                                    instance,
+                                    InstanceState.EXPIRED,
+                                    "the time for which its saved disk was kept has ended");
+                    notify(instance, "disk_deleted", clock.nowS());
                 });
     }
 
@@ -330,10 +350,11 @@ public record DiskCopies(Grid grid) {
                 .about(instance.diskLeaseId)
                 .inState(state)
                 .by(dueS);
-        grid.notifier.add(
-                instance.accountId,
-                "instance " + instance.id + " " + state + " " + instance.jobId + " " + dueS,
-                notice);
+        parties.notifier()
+                .add(
+                        instance.accountId,
+                        "instance " + instance.id + " " + state + " " + instance.jobId + " " + dueS,
+                        notice);
     }
 
     /** What its owner should know of where its files are. */

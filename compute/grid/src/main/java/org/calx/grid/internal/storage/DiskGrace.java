@@ -3,14 +3,25 @@ package org.calx.grid.internal.storage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Syncing;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Table;
 
 /** Keeps an instance's disk longer, for free, if its buyer cannot reach it on its last day. It may be the only copy. */
-public record DiskGrace(Grid grid) {
+public record DiskGrace(
+        Transactions transactions,
+        GridClock clock,
+        Customers customers,
+        Table<Node> nodes,
+        LeaseStates leaseStates,
+        Table<Instance> instances,
+        DiskCopies copies) {
     private static final long LAST_DAY_S = Duration.ofDays(1).toSeconds();
     private static final long EXTENSION_S = 2 * LAST_DAY_S;
 
@@ -24,16 +35,16 @@ public record DiskGrace(Grid grid) {
 
     /** Whether the disk is out of reach, as it is for a restricted account too, and would be kept longer if its last day came. */
     public boolean isProtecting(Instance instance) {
-        Node node = grid.nodes.get(instance.nodeId);
+        Node node = nodes.get(instance.nodeId);
         return isEligible(instance)
                 && node != null
                 && (!canStart(node)
-                        || node.hasMaintenance(grid.nowS(), grid.nowS() + 1)
+                        || node.hasMaintenance(clock.nowS(), clock.nowS() + 1)
                         || instance.isDiskMissing
                         || instance.storage.isLeavingAnnounced
                                 && instance.storage.problem == null
-                                && new DiskCopies(grid).isSaveDue(instance)
-                        || !grid.isActive(instance.accountId));
+                                && copies.isSaveDue(instance)
+                        || !customers.isActive(instance.accountId));
     }
 
     static boolean canStart(Node node) {
@@ -47,24 +58,25 @@ public record DiskGrace(Grid grid) {
 
     /** Extends a disk's live lease if that is due. It needs an open transaction. */
     public void extend(Lease disk) {
-        Instance instance = grid.instances.get(disk.instanceId);
-        long nowS = grid.nowS();
+        Instance instance = instances.get(disk.instanceId);
+        long nowS = clock.nowS();
         if (instance == null || disk.pendingEndS > 0 || disk.endS - nowS > LAST_DAY_S) {
             return;
         }
         boolean wasAway = nowS - disk.endS > LATE_S
-                || grid.outages().endS(disk.endS - LAST_DAY_S, LAST_DAY_S) - disk.endS > LATE_S;
+                || clock.outages().endS(disk.endS - LAST_DAY_S, LAST_DAY_S) - disk.endS > LATE_S;
         if (isProtecting(instance) || isEligible(instance) && (wasAway || instance.storage.isWarnedLate)) {
             instance.storage.isWarnedLate = false;
             long endS = nowS + EXTENSION_S;
-            grid.changed(instance).freeDiskS += endS - Math.max(nowS, disk.endS);
-            grid.changed(disk).extendForFree(endS);
-            grid.note(disk, "kept for free until " + Instant.ofEpochSecond(endS) + ", since it was out of reach");
+            transactions.changed(instance).freeDiskS += endS - Math.max(nowS, disk.endS);
+            transactions.changed(disk).extendForFree(endS);
+            leaseStates.note(
+                    disk, "kept for free until " + Instant.ofEpochSecond(endS) + ", since it was out of reach");
         }
     }
 
     /** When to call {@link #extend} again, in seconds since 1970. */
     public long wakeS(Lease disk) {
-        return Math.min(disk.endS, Math.max(disk.endS - LAST_DAY_S, grid.nowS() + CHECK_S));
+        return Math.min(disk.endS, Math.max(disk.endS - LAST_DAY_S, clock.nowS() + CHECK_S));
     }
 }

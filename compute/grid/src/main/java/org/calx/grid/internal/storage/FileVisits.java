@@ -2,13 +2,16 @@ package org.calx.grid.internal.storage;
 
 import java.time.Duration;
 import java.util.Optional;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Table;
 
 /** Bounds a node's starts without machines. They are free, and take a little of the memory and processor time that others have rented. */
-public record FileVisits(Grid grid, Node node) {
+public record FileVisits(Transactions transactions, GridClock clock, Table<Instance> instances, Node node) {
     private static final int MAX_AT_ONCE = 2;
     private static final long MIN_HOURS_PER_DAY = 2;
     private static final long MAX_HOURS_PER_DAY = 8;
@@ -36,31 +39,32 @@ public record FileVisits(Grid grid, Node node) {
     }
 
     private long diskGb(int accountId) {
-        return grid.instances.open().stream()
+        return instances.open().stream()
                 .filter(each -> each.isKept() && each.nodeId == node.id && each.accountId == accountId)
                 .mapToLong(each -> each.diskGb)
                 .sum();
     }
 
     private long usedS(int accountId) {
-        return node.visitDay == grid.nowS() / DAY_S ? node.visitsS.getOrDefault(accountId, 0L) : 0;
+        return node.visitDay == clock.nowS() / DAY_S ? node.visitsS.getOrDefault(accountId, 0L) : 0;
     }
 
     /** Adds to an account's time of today. It needs an open transaction. */
     public void count(int accountId, long seconds) {
-        if (grid.changed(node).visitDay != grid.nowS() / DAY_S) {
-            node.visitDay = grid.nowS() / DAY_S;
+        if (transactions.changed(node).visitDay != clock.nowS() / DAY_S) {
+            node.visitDay = clock.nowS() / DAY_S;
             node.visitsS.clear();
         }
         node.visitsS.merge(accountId, seconds, Long::sum);
     }
 
     /** Gives back what a lease without machines has left of its hour when it ends. */
-    public static void giveBack(Grid grid, Lease lease) {
-        Node node = grid.nodes.get(lease.placements.getFirst().nodeId);
-        if (lease.units == 0 && node != null && lease.startS / DAY_S == grid.nowS() / DAY_S) {
-            new FileVisits(grid, node)
-                    .count(lease.accountId, Math.min(grid.nowS(), lease.endS) - lease.startS - Amounts.HOUR_S);
+    public static void giveBack(
+            Transactions transactions, GridClock clock, Table<Node> nodes, Table<Instance> instances, Lease lease) {
+        Node node = nodes.get(lease.placements.getFirst().nodeId);
+        if (lease.units == 0 && node != null && lease.startS / DAY_S == clock.nowS() / DAY_S) {
+            new FileVisits(transactions, clock, instances, node)
+                    .count(lease.accountId, Math.min(clock.nowS(), lease.endS) - lease.startS - Amounts.HOUR_S);
         }
     }
 }

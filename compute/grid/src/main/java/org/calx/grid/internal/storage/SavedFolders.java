@@ -4,17 +4,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.internal.Disks;
+import org.calx.grid.internal.state.DiskFiles;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.KeptFolder;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.account.Notice;
 import org.calx.service.method.ApiException;
 
@@ -22,7 +29,15 @@ import org.calx.service.method.ApiException;
  * Gives buyers notice and a week to fetch an ended lease's working folder. One that fits the quota comes to the venue unasked. A larger one
  * stays at its provider, and passes through the venue one part at a time. All but {@link #doWork} need a transaction.
  */
-public record SavedFolders(Grid grid) {
+public record SavedFolders(
+        Transactions transactions,
+        GridClock clock,
+        ServiceRuntime runtime,
+        Parties parties,
+        Table<Cluster> clusters,
+        Table<Lease> leases,
+        Table<Job> jobs,
+        Supplier<DiskFiles> diskFiles) {
     private static final long KEPT_S = Duration.ofDays(7).toSeconds();
     private static final long WARNING_S = Duration.ofDays(1).toSeconds();
 
@@ -39,20 +54,20 @@ public record SavedFolders(Grid grid) {
 
     /** Sends the warnings that are due, and deletes the folders whose days are over. */
     public void doWork() {
-        long nowS = grid.nowS();
-        List<Lease> ending = grid.leases.open().stream()
+        long nowS = clock.nowS();
+        List<Lease> ending = leases.open().stream()
                 .filter(lease -> needsWarning(lease, nowS))
                 .toList();
-        List<Account> expiring = grid.accounts.open().stream()
+        List<Account> expiring = parties.customers().accounts().open().stream()
                 .filter(account -> !account.savedFolders.isEmpty()
                         && account.savedFolders.stream().anyMatch(folder -> isDue(account, folder)))
                 .toList();
         if (ending.isEmpty() && expiring.isEmpty()) {
             return;
         }
-        grid.transact(() -> {
+        transactions.transact(() -> {
             for (Lease lease : ending) {
-                grid.changed(lease).use.warnedEndS = lease.endS;
+                transactions.changed(lease).use.warnedEndS = lease.endS;
                 notify(lease, "folder_expiring", lease.endS);
             }
             expiring.forEach(account -> delete(account, folder -> isDue(account, folder)));
@@ -61,10 +76,10 @@ public record SavedFolders(Grid grid) {
     }
 
     private boolean isDue(Account account, KeptFolder folder) {
-        return grid.nowS() >= grid.outages().endS(folder.savedS, MAX_KEPT_S)
-                || grid.nowS() >= grid.outages().endS(folder.savedS, KEPT_S)
+        return clock.nowS() >= clock.outages().endS(folder.savedS, MAX_KEPT_S)
+                || clock.nowS() >= clock.outages().endS(folder.savedS, KEPT_S)
                         && !folder.isDeleted
-                        && grid.isActive(account.accountId);
+                        && parties.customers().isActive(account.accountId);
     }
 
     /** A lease that renews has a warning of its own. */
@@ -75,7 +90,7 @@ public record SavedFolders(Grid grid) {
                 && lease.use.warnedEndS != lease.endS
                 && nowS < lease.endS
                 && lease.endS - nowS <= Math.min(WARNING_S, (lease.endS - lease.startS) / WARNING_DIVISOR)
-                && grid.clusters.get(lease.clusterId).features.contains(Syncing.FILES)
+                && clusters.get(lease.clusterId).features.contains(Syncing.FILES)
                 && lease.successor().isEmpty();
     }
 
@@ -88,15 +103,14 @@ public record SavedFolders(Grid grid) {
     /** Answers an agent that is about to wipe a folder, keeps one, or has uploaded a part. A repeat changes nothing. */
     public Saving.FolderRoom onCall(Cluster cluster, Saving.SaveFolder call) {
         Saving.FolderRoom unwanted = new Saving.FolderRoom(Optional.empty(), 0, 0);
-        Lease lease = grid.leases
-                .find(Stamping.number(call.leaseId()))
+        Lease lease = leases.find(Stamping.number(call.leaseId()))
                 .filter(found -> call.leaseId() == Stamping.stampedId(found.id, found.stamp))
                 .map(this::lastOfPlace)
                 .orElse(null);
         if (lease == null) {
             return unwanted;
         }
-        Account account = grid.account(lease.holder());
+        Account account = parties.customers().account(lease.holder());
         Optional<KeptFolder> known = find(account, lease, call.folderId());
         if (!known.map(found -> found.clusterId == cluster.id).orElseGet(() -> isWanted(cluster, lease, call))) {
             return unwanted;
@@ -107,7 +121,7 @@ public record SavedFolders(Grid grid) {
             delete(account, folder::equals);
         }
         if (folder.isDeleted) {
-            grid.changed(account).savedFolders.remove(folder);
+            transactions.changed(account).savedFolders.remove(folder);
         }
         if (call.isLost() || !folder.needsProvider()) {
             return unwanted;
@@ -121,8 +135,9 @@ public record SavedFolders(Grid grid) {
         return !folder.needsProvider()
                 ? unwanted
                 : new Saving.FolderRoom(
-                        Optional.of(grid.diskFiles.agentTicket(
-                                account.accountId, folder.space(), isListed && folder.archive == null)),
+                        Optional.of(diskFiles
+                                .get()
+                                .agentTicket(account.accountId, folder.space(), isListed && folder.archive == null)),
                         folder.offsetBytes,
                         isListed ? wantedBytes(account, folder, call) : 0);
     }
@@ -131,7 +146,7 @@ public record SavedFolders(Grid grid) {
     private Lease lastOfPlace(Lease first) {
         Lease last = first;
         while (last.use.heirId != 0) {
-            last = grid.leases.find(last.use.heirId).orElseThrow();
+            last = leases.find(last.use.heirId).orElseThrow();
         }
         return last;
     }
@@ -147,7 +162,7 @@ public record SavedFolders(Grid grid) {
         folder.leaseId = lease.id;
         folder.folderId = call.folderId();
         folder.clusterId = cluster.id;
-        folder.savedS = grid.nowS();
+        folder.savedS = clock.nowS();
         return folder;
     }
 
@@ -160,21 +175,22 @@ public record SavedFolders(Grid grid) {
                         >= MAX_PER_LEASE) {
             return false;
         }
-        grid.changed(account).savedFolders.add(folder);
+        transactions.changed(account).savedFolders.add(folder);
         notify(lease, "folder_saved", folder.savedS + KEPT_S);
         return true;
     }
 
     private void take(Account account, KeptFolder folder, Saving.FolderPart part) {
-        long bytes = grid.diskFiles
+        long bytes = diskFiles
+                .get()
                 .wholeBytes(account.accountId, folder.space(), part.archive())
                 .orElseThrow(() -> ApiException.invalid("part", "is not a complete upload"));
-        grid.changed(account);
+        transactions.changed(account);
         folder.archive = part.archive();
         folder.bytes = bytes;
         folder.hasMore = part.hasMore();
         folder.requestedBytes = 0;
-        grid.diskFiles.retain(account.accountId, folder.space(), folder.archive);
+        diskFiles.get().retain(account.accountId, folder.space(), folder.archive);
     }
 
     private long wantedBytes(Account account, KeptFolder folder, Saving.SaveFolder call) {
@@ -182,7 +198,7 @@ public record SavedFolders(Grid grid) {
             return 0;
         }
         // Outputs and volumes keep half of the room.
-        long roomBytes = grid.diskFiles.freeBytes(account.accountId) / 2;
+        long roomBytes = diskFiles.get().freeBytes(account.accountId) / 2;
         return folder.requestedBytes > 0
                 ? Math.min(folder.requestedBytes, roomBytes)
                 : call.bytes().filter(bytes -> bytes <= roomBytes).orElse(0L);
@@ -190,9 +206,9 @@ public record SavedFolders(Grid grid) {
 
     /** Asks a folder's provider for a part, in place of the one that the venue has. */
     public Disks.SavedFolder request(Lease lease, Disks.RequestFolderPart request, String keyId) {
-        Account account = grid.account(lease.holder());
+        Account account = parties.customers().account(lease.holder());
         KeptFolder folder = find(account, lease, request.folderId())
-                .filter(found -> !found.isDeleted && grid.ownership.mayEnter(lease))
+                .filter(found -> !found.isDeleted && parties.ownership().mayEnter(lease))
                 .orElseThrow(() ->
                         GridErrors.NOT_FOUND.because("lease " + lease.id + " has no such folder, or it is not shared"));
         boolean isRepeat =
@@ -205,14 +221,14 @@ public record SavedFolders(Grid grid) {
             throw ApiException.invalid(
                     "offset_bytes", "must be at most " + maxOffsetBytes + ", since parts come in order");
         }
-        if (grid.diskFiles.freeBytes(account.accountId) + folder.bytes < MIN_ROOM_BYTES) {
+        if (diskFiles.get().freeBytes(account.accountId) + folder.bytes < MIN_ROOM_BYTES) {
             throw GridErrors.LIMIT_REACHED.because(
                     "the folder needs 1 MiB of free quota on its way; calx storage show lists your files");
         }
         if (folder.archive != null) {
-            grid.diskFiles.retain(account.accountId, folder.space(), null);
+            diskFiles.get().retain(account.accountId, folder.space(), null);
         }
-        grid.changed(account);
+        transactions.changed(account);
         folder.archive = null;
         folder.bytes = 0;
         folder.hasMore = true;
@@ -225,10 +241,9 @@ public record SavedFolders(Grid grid) {
     private boolean isWanted(Cluster cluster, Lease lease, Saving.SaveFolder call) {
         return (lease.clusterId == cluster.id
                         || lease.placements.stream().anyMatch(placement -> placement.clusterId == cluster.id))
-                && !grid.runtime.makers().people().isClosed(lease.holder())
+                && !runtime.makers().people().isClosed(lease.holder())
                 && (hasLastingFolder(lease)
-                        || grid.jobs
-                                .find(call.jobId())
+                        || jobs.find(call.jobId())
                                 .filter(job -> job.leaseId == lease.id
                                         && job.isCutShort
                                         && job.instanceId == 0
@@ -238,7 +253,7 @@ public record SavedFolders(Grid grid) {
 
     /** An account's folders, newest first. */
     public List<Disks.SavedFolder> list(int accountId, String keyId) {
-        Account account = grid.accounts.get(accountId);
+        Account account = parties.customers().accounts().get(accountId);
         return account == null
                 ? List.of()
                 : account.savedFolders.reversed().stream()
@@ -248,11 +263,10 @@ public record SavedFolders(Grid grid) {
     }
 
     private Disks.SavedFolder view(int accountId, KeptFolder folder, String keyId) {
-        Optional<String> ticket = grid.leases
-                .find(folder.leaseId)
-                .filter(grid.ownership::mayEnter)
-                .map(_ -> grid.diskFiles.buyerTicket(accountId, folder.space(), keyId));
-        long untilS = grid.outages().endS(folder.savedS, KEPT_S);
+        Optional<String> ticket = leases.find(folder.leaseId)
+                .filter(parties.ownership()::mayEnter)
+                .map(_ -> diskFiles.get().buyerTicket(accountId, folder.space(), keyId));
+        long untilS = clock.outages().endS(folder.savedS, KEPT_S);
         return new Disks.SavedFolder(
                 folder.leaseId,
                 folder.folderId,
@@ -268,18 +282,20 @@ public record SavedFolders(Grid grid) {
     /** Deletes what is saved of a lease. */
     public void delete(Lease lease) {
         delete(
-                grid.account(grid.ownership.requireDeletion(lease).holder()),
+                parties.customers()
+                        .account(parties.ownership().requireDeletion(lease).holder()),
                 folder -> folder.leaseId == lease.id && !folder.isDeleted);
     }
 
     private void delete(Account account, Predicate<KeptFolder> isDeleted) {
-        for (KeptFolder folder :
-                grid.changed(account).savedFolders.stream().filter(isDeleted).toList()) {
+        for (KeptFolder folder : transactions.changed(account).savedFolders.stream()
+                .filter(isDeleted)
+                .toList()) {
             if (!folder.needsProvider()) {
                 account.savedFolders.remove(folder);
             }
             folder.isDeleted = true;
-            grid.diskFiles.retain(account.accountId, folder.space(), null);
+            diskFiles.get().retain(account.accountId, folder.space(), null);
         }
     }
 
@@ -288,6 +304,6 @@ public record SavedFolders(Grid grid) {
                 .about(lease.id)
                 .inState(state)
                 .by(dueS);
-        grid.notifier.add(lease.holder(), "lease " + lease.id + " " + state + " " + dueS, notice);
+        parties.notifier().add(lease.holder(), "lease " + lease.id + " " + state + " " + dueS, notice);
     }
 }
