@@ -11,7 +11,7 @@ from typing import Any
 from calx.api import grid
 from calx.client import Client
 from calx.errors import CalxError
-from calx.renting import allow
+from calx.renting import allow, checking_allowance, perform
 
 _POLL_S = 0.2
 _MAX_ALLOWANCE_ROUNDS = 8
@@ -66,16 +66,22 @@ class Instances:
             if view["state"] in _UP:
                 allow(self._client, Decimal(0))
                 return view if detach else self._await_working(view)
-            if "has not allowed this service" not in view.get("message", "") or rounds == _MAX_ALLOWANCE_ROUNDS:
+            checking = checking_allowance(view.get("message", ""), instance=name)
+            if not perform(checking, self._client.send) or rounds == _MAX_ALLOWANCE_ROUNDS:
                 break
         raise self._failure(view)
 
     def _await_working(self, view: grid.InstanceView) -> grid.InstanceView:
         view = self._await(view, lambda _: False)
-        is_done = not view["ports"] and view.get("message", "").endswith("exit code 0")
+        is_done = not view["ports"] and self._has_succeeded(view)
         if is_done or (view["state"] == "running" and "startup" not in view):
             return view
         raise self._failure(view)
+
+    def _has_succeeded(self, view: grid.InstanceView) -> bool:
+        if view["state"] != "stopped" or "job_id" not in view:
+            return False
+        return self._client.send(grid.get_logs(job_id=view["job_id"], offset=0))["job"].get("exit_code") == 0
 
     def _failure(self, view: grid.InstanceView) -> CalxError:
         name, state = view["name"], view["state"]

@@ -22,7 +22,7 @@ from calx.archives import Store
 from calx.client import Client
 from calx.errors import ApiError, CalxError
 from calx.folder import FolderFiles
-from calx.renting import MAX_ALLOWANCE_ROUNDS, allow, is_unknown_method, lacks_allowance
+from calx.renting import MAX_ALLOWANCE_ROUNDS, allow, checking_lease, is_unknown_method, perform
 from calx.request import Request
 from calx.retry import is_transient
 
@@ -237,7 +237,7 @@ class Jobs:
                 return job
             while (lease := self._client.send(grid.get_lease(lease_id=job["lease_id"])))["state"] == "pending":
                 time.sleep(_POLL_S)
-            if not lacks_allowance(lease) or rounds == MAX_ALLOWANCE_ROUNDS:
+            if not perform(checking_lease(lease), self._client.send) or rounds == MAX_ALLOWANCE_ROUNDS:
                 return job
             time.sleep(random.uniform(0, 5 * _POLL_S))
 

@@ -19,6 +19,7 @@ T = TypeVar("T")
 
 _METHOD_NOT_FOUND = -32601
 _MAX_POLLS = 20
+_OLDER_VENUES_REJECTION = "has not allowed this service"
 MAX_ALLOWANCE_ROUNDS = 64
 
 
@@ -36,7 +37,7 @@ def rental(demand: dict[str, Any]) -> Generator[Request[Any] | float, Any, grid.
             yield delay_s
             lease = yield grid.get_lease(lease_id=lease["lease_id"])
         pause_s = next(pauses_s, None)
-        if not lacks_allowance(lease) or pause_s is None:
+        if pause_s is None or not (yield from checking_lease(lease)):
             return lease
         yield pause_s
 
@@ -100,6 +101,24 @@ def is_unknown_method(error: ApiError) -> bool:
     return error.code == _METHOD_NOT_FOUND
 
 
+def checking_allowance(message: str, **subject: Any) -> Generator[Request[Any], Any, bool]:
+    """Asks whether another request used up the allowance first, so that this one is worth repeating."""
+    try:
+        rejection = yield grid.get_hold_rejection(**subject)
+    except ApiError as error:
+        if not is_unknown_method(error):
+            raise
+        return _OLDER_VENUES_REJECTION in message
+    return bool(rejection.get("reason") == "ALLOWANCE_EXCEEDED")
+
+
+def checking_lease(lease: grid.LeaseView) -> Generator[Request[Any], Any, bool]:
+    """Asks whether a lease was rejected for lack of allowance."""
+    if lease["state"] != "rejected":
+        return False
+    return (yield from checking_allowance(lease["notes"][-1]["text"], lease_id=lease["lease_id"]))
+
+
 def lacks_allowance(lease: grid.LeaseView) -> bool:
-    """Whether another request used up the account's allowance first, so that this one is worth repeating."""
-    return lease["state"] == "rejected" and "has not allowed this service" in lease["notes"][-1]["text"]
+    """Whether a lease's last note names the allowance. Prefer `checking_lease`, which asks the venue for a code."""
+    return lease["state"] == "rejected" and _OLDER_VENUES_REJECTION in lease["notes"][-1]["text"]

@@ -77,6 +77,7 @@ export type Grade = { grade_class: "a" | "b" | "c"; unit_version: number; standa
 export type GridPrice = { model: string; price: Decimal; dynamic: boolean; spot_price?: Decimal; spare_nodes: number };
 export type HedgeRequestList = { now_s: number; requests: Array<HedgeRequestView> };
 export type HedgeRequestView = { hedge_request_id: number; state: "open" | "filled" | "cancelled" | "expired" | "unfunded"; product: string; currency: string; side: "buy" | "sell"; months: Array<RequestedMonth>; limit_price?: Decimal; expires_s: number };
+export type HoldRejection = { reason?: string };
 export type Holding = { region: string; active_wh: number; offered_wh: number; retired_wh: number };
 export type IdleFloor = { lease_id: number; price?: Decimal; hours_ahead?: number };
 export type Info = { agent_id: number; currency: string; release_fee_percent: number; dispute_window_s: number; now_s: number };
@@ -306,6 +307,7 @@ export type Methods = {
   /** Returns the terms on which a job file's lease can renew. */ 'private/grid.plan_renewal': { params: { file: string; lease_id?: number; hours?: Decimal | number; env?: Record<string, string>; secrets?: Record<string, string>; budget?: Decimal | number }; result: RenewalPlan };
   /** Lets a lease renew by the hour while it has a job, within a budget. */ 'private/grid.set_renewal': { params: { lease_id: number; budget: Decimal | number }; result: LeaseCost };
   /** Sets the price up to which a lease renews once its own is no longer fixed. */ 'private/grid.accept_price': { params: { lease_id: number; max_price: Decimal | number }; result: LeaseCost };
+  /** Returns why the exchange did not hold the money for a lease, or for an instance's last start. */ 'private/grid.get_hold_rejection': { params: { lease_id?: number; instance?: string }; result: HoldRejection };
   /** Returns the allowance that the account's renewals, contracts and waiting jobs need. */ 'private/grid.get_renewal_allowance': { params: Record<string, never>; result: RenewalAllowance };
   /** Returns what the account's open leases have cost so far, billed or not. */ 'private/grid.get_costs': { params: Record<string, never>; result: Costs };
   /** Lists the account's volumes. */ 'private/grid.get_volumes': { params: Record<string, never>; result: Array<VolumeView> };

@@ -5,7 +5,7 @@ import { useExchange } from '../../services/context';
 import { BackupCodes, Enrolment, WherePasskeysWork, type AccessOptions, type Authenticator } from './credentialParts';
 import { useCredentialTexts } from './credentialTexts';
 import { useTexts } from './texts';
-import { explainWeak, useProof, type OwnCredentials, type Passkey } from './useProof';
+import { useProof, type OwnCredentials, type Passkey } from './useProof';
 
 interface Props {
   own: OwnCredentials;
@@ -102,9 +102,7 @@ function Methods({ own, options, onCodes }: Props & { onCodes: (codes: string[])
       description={note}
       disabled={!own.has_authenticator}
       fields={[{ ...newPassword, minLength: 12, wide: true }, ...fields]}
-      onSubmit={(values) =>
-        call('change_password', values, () => ({ password: values.password })).catch(explainWeak(texts.weakPassword))
-      }
+      onSubmit={(values) => call('change_password', values, () => ({ password: values.password }))}
     />
   );
   const codes = (

@@ -7,7 +7,6 @@ import { BackupCodes, Enrolment, WherePasskeysWork, type AccessOptions, type Aut
 import { useCredentialTexts } from './credentialTexts';
 import { useTexts } from './texts';
 import { useEnter, type Enrolled } from './useEnter';
-import { explainWeak } from './useProof';
 
 interface Recoverable {
   username: string;
@@ -162,11 +161,7 @@ function NewPassword({ user, code, needsApp, recover }: NewPasswordProps) {
           ...code,
         ]}
         submit={texts.setPassword}
-        onSubmit={(values) =>
-          recover({ ...values, totp_secret: enrols ? user.authenticator.totp_secret : undefined }).catch(
-            explainWeak(texts.weakPassword),
-          )
-        }
+        onSubmit={(values) => recover({ ...values, totp_secret: enrols ? user.authenticator.totp_secret : undefined })}
       >
         {!needsApp && (
           <Field

@@ -23,7 +23,6 @@ import {
 import { useCredentialTexts } from './credentialTexts';
 import { useTexts } from './texts';
 import { useEnter, type Credentials, type Enrolled } from './useEnter';
-import { explainWeak } from './useProof';
 
 interface Invited extends Authenticator {
   username: string;
@@ -150,11 +149,7 @@ export function SignInView() {
               ]}
               submit={texts.accept}
               disabled={busy}
-              onSubmit={(values) =>
-                start('accept_invitation', { ...values, token: pendingSignIn().token }).catch(
-                  explainWeak(words.weakPassword),
-                )
-              }
+              onSubmit={(values) => start('accept_invitation', { ...values, token: pendingSignIn().token })}
             />
           </>
         ) : (
@@ -204,11 +199,7 @@ function PasswordForm({ disabled, signIn }: { disabled: boolean; signIn: (values
       ]}
       submit={texts.signIn}
       disabled={disabled}
-      onSubmit={(values) =>
-        signIn({ ...values, new_password: values.new_password || undefined })
-          .catch(explainWeak(words.weakPassword))
-          .catch(explain)
-      }
+      onSubmit={(values) => signIn({ ...values, new_password: values.new_password || undefined }).catch(explain)}
     >
       <a href="#recover">{words.forgot}</a>
     </Form>

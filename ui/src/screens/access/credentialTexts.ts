@@ -71,7 +71,6 @@ const TEXTS = {
     emailSent: 'Follow the link that we have mailed to the new address.',
     expired: 'Your password has expired. Choose a new one, and enter a current code.',
     idle: 'You were signed out after a time without activity.',
-    weakPassword: 'This password is common or easy to guess. Use several unrelated words.',
     close: 'Close the account',
     invoicedTo: (details: string) =>
       `Your last invoices are made out to ${details}. You cannot correct this afterwards.`,
@@ -173,7 +172,6 @@ const TEXTS = {
     emailSent: '请打开我们发送到新邮箱的链接。',
     expired: '密码已过期。请设置新密码，并输入当前的验证码。',
     idle: '由于长时间未操作，您已退出登录。',
-    weakPassword: '此密码过于常见或容易猜到，请使用几个互不相关的词。',
     close: '注销账户',
     invoicedTo: (details: string) => `最后的发票将开给：${details}。注销后无法更正。`,
     noBillingDetails: '您尚未保存开票信息，最后的发票将没有地址和税号。如需补充，请取消并填写本页的表单。',

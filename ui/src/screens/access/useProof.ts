@@ -53,9 +53,3 @@ export function useProof(own: OwnCredentials) {
   };
   return { fields, call, note: hasPasskey ? texts.proveByPasskey : undefined };
 }
-
-/** Puts the rejection of a weak password into the page's language. */
-export const explainWeak = (text: string) => (thrown: unknown) => {
-  const detail = (thrown as { detail?: string }).detail ?? '';
-  throw detail.includes('easy to guess') ? new Error(text) : thrown;
-};

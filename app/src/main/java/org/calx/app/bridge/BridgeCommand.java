@@ -221,11 +221,9 @@ public final class BridgeCommand {
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, "--rpc " + e.getMessage(), e);
         } catch (ChainException e) {
-            String advice = e.getMessage().matches("(?is).*(funds|balance|exceeds allowance).*")
+            String advice = e.lacksEther()
                     ? "; check that the key has ether"
-                    : e.getMessage().matches("(?s).*(eth_call|stablecoin|no contract|returns too little).*")
-                            ? "; check --stablecoin"
-                            : "";
+                    : e.isUnusableToken() ? "; check --stablecoin" : "";
             throw new UserError(ExitCode.FAILED, e.getMessage() + advice, e);
         }
     }

@@ -266,12 +266,23 @@ class HedgeToMachineTest {
         return found -> state.equals(found.path("state").asString());
     }
 
+    /** Calls once nothing is due. A rejection fails the test. */
     private JsonNode call(int account, String method, String fields) {
-        return await(account, method, fields, _ -> true);
+        operate("clock", "--wait");
+        return await(account, method, fields, _ -> true, RpcException::isTransient);
     }
 
     /** Repeats a call until it is accepted and its result is as expected. The cluster reports meanwhile. */
     private JsonNode await(int account, String method, String fields, Predicate<JsonNode> isExpected) {
+        return await(account, method, fields, isExpected, _ -> true);
+    }
+
+    private JsonNode await(
+            int account,
+            String method,
+            String fields,
+            Predicate<JsonNode> isExpected,
+            Predicate<RpcException> isRepeated) {
         JsonNode params = ApiJson.MAPPER.readTree("{" + fields.replace('\'', '"') + "}");
         Object[] last = new Object[1];
         try {
@@ -283,6 +294,9 @@ class HedgeToMachineTest {
                     last[0] = connection(account).call("private/" + method, params);
                     return isExpected.test((JsonNode) last[0]);
                 } catch (RpcException e) {
+                    if (!isRepeated.test(e)) {
+                        throw e;
+                    }
                     last[0] = e;
                     return false;
                 }

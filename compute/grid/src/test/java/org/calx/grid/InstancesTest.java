@@ -21,6 +21,7 @@ import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.internal.HoldRejection;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Work.JobOrder;
@@ -252,9 +253,17 @@ class InstancesTest extends InstanceTestBase {
     void aFirstStartThatFailsCostsNothingAndLeavesTheNameFree() {
         market.allow(ALICE, 2);
         assertThat(create().state()).isEqualTo(InstanceState.FAILED);
+        assertThat(holdRejection(ALICE).reason()).contains("ALLOWANCE_EXCEEDED");
+        assertThatThrownBy(() -> holdRejection(BOB)).hasMessageContaining("no instance");
         assertSettledAt("0");
+
         market.allow(ALICE, 1_000);
         assertThat(create("image", "example/other").state()).isEqualTo(InstanceState.RUNNING);
+        assertThat(holdRejection(ALICE).reason()).isEmpty();
+    }
+
+    private HoldRejection holdRejection(int accountId) {
+        return market.call(accountId, HoldRejection.METHOD, Map.of("instance", "box"), HoldRejection.class);
     }
 
     @Test

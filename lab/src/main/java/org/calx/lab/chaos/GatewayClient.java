@@ -60,14 +60,11 @@ record GatewayClient(TraderSocket socket, Kind kind, String key, String orderId,
 
     /** Goes on with its order at another gateway. @return false if it is too late for that */
     boolean resume(TraderSocket elsewhere) {
-        try {
-            elsewhere.call("private/calx.resume_session", Map.of("session_id", Long.parseLong(sessionId)));
-            return true;
-        } catch (IllegalStateException e) {
-            if (e.getMessage().contains("unknown_session")) {
-                return false;
-            }
-            throw e;
-        }
+        return elsewhere
+                .callUnless(
+                        "unknown_session",
+                        "private/calx.resume_session",
+                        Map.of("session_id", Long.parseLong(sessionId)))
+                .isPresent();
     }
 }

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,11 +46,27 @@ final class TraderSocket implements AutoCloseable, WebSocket.Listener {
      * @throws IllegalStateException if the answer is an error
      */
     public JsonNode call(String method, Map<String, ?> parameters) {
+        return resultOf(method, answerTo(method, parameters));
+    }
+
+    /** Calls a method as {@link #call} does, and returns empty if it is rejected with the error of this name. */
+    Optional<JsonNode> callUnless(String error, String method, Map<String, ?> parameters) {
+        JsonNode answer = answerTo(method, parameters);
+        return error.equals(answer.at("/error/message").asString(""))
+                ? Optional.empty()
+                : Optional.of(resultOf(method, answer));
+    }
+
+    private JsonNode answerTo(String method, Map<String, ?> parameters) {
         JsonNode answer = send(method, parameters);
         while (answer.at("/error/code").asInt() == TOO_MANY_REQUESTS) {
             LockSupport.parkNanos(RETRY_NS);
             answer = send(method, parameters);
         }
+        return answer;
+    }
+
+    private static JsonNode resultOf(String method, JsonNode answer) {
         if (!answer.has("result")) {
             throw new IllegalStateException(method + ": " + answer);
         }

@@ -30,10 +30,11 @@ import org.calx.grid.api.Running.Logs;
 import org.calx.grid.api.Running.Upload;
 import org.calx.grid.api.Running.Uploaded;
 import org.calx.grid.api.Tasks.JobStatus;
+import org.calx.grid.api.internal.HoldRejection;
+import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.state.Digests;
-import org.calx.model.RejectReason;
 import org.calx.service.method.NoParams;
 import tools.jackson.databind.JsonNode;
 
@@ -142,9 +143,12 @@ public final class BuyerClient {
         }
     }
 
-    private static boolean lacksAllowance(LeaseView lease) {
-        return !lease.notes().isEmpty()
-                && lease.notes().getLast().text().endsWith(RejectReason.ALLOWANCE_EXCEEDED.text());
+    private boolean lacksAllowance(LeaseView lease) {
+        HoldSubject subject = new HoldSubject(Optional.of(lease.leaseId()), Optional.empty());
+        String lastNote = lease.notes().isEmpty() ? "" : lease.notes().getLast().text();
+        return callIfKnown(HoldRejection.METHOD, subject, HoldRejection.class)
+                .orElseGet(() -> HoldRejection.ofOlderVenue(lastNote))
+                .lacksAllowance();
     }
 
     /** Polls a lease until it meets a condition. */

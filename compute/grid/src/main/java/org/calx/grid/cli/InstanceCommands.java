@@ -32,11 +32,12 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.internal.AcceptPrice;
 import org.calx.grid.api.internal.Disks;
+import org.calx.grid.api.internal.HoldRejection;
+import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
-import org.calx.model.RejectReason;
 import org.calx.service.method.NoParams;
 
 /** The commands that start, stop and list instances. */
@@ -104,15 +105,20 @@ public final class InstanceCommands {
                             new Disks.StartInstance(request, wanted.volumes(), wanted.needs()),
                             InstanceView.class),
                     each -> isDetached && !isPending(each));
-        } while (!isUp(view)
-                && view.message().orElse("").endsWith(RejectReason.ALLOWANCE_EXCEEDED.text())
-                && ++round < MAX_ALLOWANCE_ROUNDS);
+        } while (!isUp(view) && lacksAllowance(view) && ++round < MAX_ALLOWANCE_ROUNDS);
         StartWait wait = new StartWait(client, pause, terminal);
         if (!isUp(view)) {
             throw wait.failure(view);
         }
         client.allow(BigDecimal.ZERO);
         show(isDetached ? view : wait.untilWorking(spec.name()));
+    }
+
+    private boolean lacksAllowance(InstanceView view) {
+        HoldSubject subject = new HoldSubject(Optional.empty(), Optional.of(view.name()));
+        return client.callIfKnown(HoldRejection.METHOD, subject, HoldRejection.class)
+                .orElseGet(() -> HoldRejection.ofOlderVenue(view.message().orElse("")))
+                .lacksAllowance();
     }
 
     private boolean isPending(InstanceView view) {

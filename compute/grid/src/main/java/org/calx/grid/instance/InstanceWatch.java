@@ -76,6 +76,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     public void onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.leases.find(hold.reference()).orElseThrow();
         Instance instance = grid.instances.get(lease.instanceId);
+        if (instance != null && lease.state == LeaseState.REJECTED) {
+            grid.changed(instance).holdRejection = lease.holdRejection;
+        }
         if (instance != null && instance.storage.growthLeaseId == lease.id) {
             instances.changes.onGrowthHold(instance, lease);
         }

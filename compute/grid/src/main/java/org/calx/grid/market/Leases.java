@@ -207,6 +207,7 @@ public final class Leases implements Hours {
     /** Takes the exchange's answer to a hold. @return the lease if that was its first */
     Optional<Lease> onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.changed(grid.leases.find(hold.reference()).orElseThrow());
+        lease.onHoldAnswered(reason);
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
             lostLeases.noteRent(lease, hold.micros());

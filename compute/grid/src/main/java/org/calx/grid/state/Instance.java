@@ -24,6 +24,9 @@ public final class Instance extends Document {
     /** Why it is in this state; null if its buyer wanted it. */
     public String message;
 
+    /** The name of the exchange's reason for rejecting a hold since its last start; null for none. */
+    public String holdRejection;
+
     public String image;
     public String model;
     public int units;

@@ -24,6 +24,7 @@ import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.protocol.internal.Drawing;
+import org.calx.model.RejectReason;
 
 /**
  * Machines that an account has rented, and the money for them. The account is the buyer.
@@ -79,6 +80,9 @@ public final class Lease extends Document {
 
     /** The end that an extension will set once its money is held; 0 for none. */
     public long pendingEndS;
+
+    /** The name of the exchange's reason for rejecting the last hold that its buyer asked for; null for none. */
+    public String holdRejection;
 
     /** What the exchange holds of the seller's cash for it: part of a bond, or a reseller's loss. */
     public long coverMicros;
@@ -614,6 +618,12 @@ public final class Lease extends Document {
     public void requestExtension(List<Placement> last, long toS) {
         pendingEndS = toS;
         last.forEach(placement -> placement.toS = toS);
+    }
+
+    /** Records the exchange's answer to a hold. A failed renewal is left out, since a client must not repeat its request for that. */
+    public void onHoldAnswered(RejectReason reason) {
+        boolean isRequested = state == LeaseState.PENDING || renewal == null;
+        holdRejection = isRequested && reason != RejectReason.NONE ? reason.name() : null;
     }
 
     /** Moves its end to that of the requested extension. */

@@ -9,10 +9,16 @@ public final class Rejection extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final String name;
+    private final boolean isAccountLimit;
 
     /** @param name the name of a {@link RejectReason}, or of an error of the gateway */
     public Rejection(String name, String text) {
+        this(name, text, false);
+    }
+
+    private Rejection(String name, String text, boolean isAccountLimit) {
         super(name + ": " + text, null, false, false);
+        this.isAccountLimit = isAccountLimit;
         this.name = name;
     }
 
@@ -31,7 +37,8 @@ public final class Rejection extends RuntimeException {
     public static Rejection of(JsonNode error) {
         return new Rejection(
                 error.path("message").asString().toUpperCase(Locale.ROOT),
-                error.path("data").path("reason").asString(""));
+                error.path("data").path("reason").asString(""),
+                error.path("data").path("account_limit").asBoolean(false));
     }
 
     /** A field that is missing or has a value that cannot be used. */
@@ -41,6 +48,11 @@ public final class Rejection extends RuntimeException {
 
     public String name() {
         return name;
+    }
+
+    /** Returns whether the account has used up its own share, which waiting does not cure. */
+    public boolean isAccountLimit() {
+        return isAccountLimit;
     }
 
     public boolean is(RejectReason reason) {

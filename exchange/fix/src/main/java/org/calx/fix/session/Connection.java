@@ -27,7 +27,6 @@ import org.calx.gateway.channel.Subscriber;
 import org.calx.gateway.rpc.RpcException;
 import org.calx.gateway.session.Session;
 import org.calx.model.SessionEnd;
-import org.calx.support.internal.limits.Limits;
 
 /** One client's socket. Its reader thread frames, parses and admits messages, and hands them to the gateway's loop. */
 final class Connection implements Subscriber, Runnable {
@@ -136,7 +135,7 @@ final class Connection implements Subscriber, Runnable {
                     isLoggedOn() ? "" : " failed: the session is in use");
         } catch (Rejection rejection) {
             // An account's share stays used up until its owner acts, so they must learn of it.
-            if (!TRANSIENT.contains(rejection.name()) || Limits.isNamedIn(rejection.getMessage())) {
+            if (!TRANSIENT.contains(rejection.name()) || rejection.isAccountLimit()) {
                 write(new Output.Text(logon.logout(rejection)));
             }
         }

@@ -58,7 +58,7 @@ final class AccountConnections {
         try {
             counted.put(connection, new Counted(accountId, slots.take(accountId)));
         } catch (LimitReachedException e) {
-            throw new RpcException(ErrorCode.BUSY, e.getMessage());
+            throw RpcException.accountLimit(e.getMessage());
         }
         if (before != null) {
             before.slot.close();

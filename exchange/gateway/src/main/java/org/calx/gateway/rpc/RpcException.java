@@ -40,6 +40,12 @@ public final class RpcException extends RuntimeException {
         return new RpcException(failure.code(), failure.message(), data.put("reason", failure.reason()));
     }
 
+    /** An account has used up its share of connections. */
+    static RpcException accountLimit(String reason) {
+        ObjectNode data = Json.object().put("reason", reason).put("account_limit", true);
+        return new RpcException(ErrorCode.BUSY.code(), ErrorCode.BUSY.symbol(), data);
+    }
+
     /** A parameter that is missing or not understood. */
     public static RpcException invalid(String param, String reason) {
         return ofParam(ErrorCode.INVALID_PARAMS, param, reason);

@@ -4,17 +4,12 @@ import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.web3j.crypto.Hash;
 
 /** Keeps one transaction of a wallet in flight, and prices it. An offer rises only while nodes hold a transaction that is not mined. */
 final class Submitter {
     private static final long REPLACE_AFTER_S = 60;
     private static final int GWEI_DIGITS = 9;
-
-    /** How geth, reth, Erigon, Besu, Nethermind and anvil say that they hold this transaction, or another with its nonce. */
-    private static final Pattern HELD = Pattern.compile(
-            "(?i)already ?known|known transaction|already imported|replacement.{0,20}(underpriced|not ?allowed)|could not replace");
 
     private final Portal portal;
     private final Wallet wallet;
@@ -29,10 +24,6 @@ final class Submitter {
         this.portal = portal;
         this.wallet = wallet;
         this.maxGasPriceWei = maxGasPriceWei;
-    }
-
-    static boolean isHeld(ChainException rejection) {
-        return HELD.matcher(rejection.getMessage()).find();
     }
 
     /** Reads the wallet's nonce. @return whether the last transaction has been mined since the last call, and has reverted */
@@ -107,7 +98,7 @@ final class Submitter {
             node.call("eth_sendRawTransaction", signed);
             return true;
         } catch (ChainException e) {
-            if (isHeld(e)) {
+            if (e.isAlreadyHeld()) {
                 return false;
             }
             throw e;

@@ -42,7 +42,11 @@ public record Transactor(Node node, Wallet wallet) {
      */
     public Portal deployPortal(String stablecoin, Rules rules) {
         requireOwnBlockNumbers();
-        requireMicros(stablecoin);
+        try {
+            requireMicros(stablecoin);
+        } catch (ChainException e) {
+            throw e.isRejected() ? e.ofToken() : e;
+        }
         return new Portal(node.quantity("eth_chainId"), deploy("Portal", stablecoin, rules.encoded()));
     }
 
@@ -119,7 +123,7 @@ public record Transactor(Node node, Wallet wallet) {
             node.call("eth_sendRawTransaction", signed);
         } catch (ChainException e) {
             // Without an answer the node may still have taken it.
-            if (e.isRejected() && !Submitter.isHeld(e)) {
+            if (e.isRejected() && !e.isAlreadyHeld()) {
                 throw e;
             }
             problem = e.getMessage();

@@ -27,6 +27,8 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.AcceptPrice;
+import org.calx.grid.api.internal.HoldRejection;
+import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.service.GridService;
@@ -83,6 +85,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                     return cost(lease);
                 });
         declareAcceptPrice();
+        declareHoldRejection();
         methods.stored(
                 query(
                         "get_renewal_allowance",
@@ -104,6 +107,27 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                         new NoParams(),
                         new Costs(COST.accrued(), List.of(COST))),
                 (caller, _) -> costs(service.grid.accounts.get(caller.accountId())));
+    }
+
+    private void declareHoldRejection() {
+        methods.stored(
+                query(
+                                HoldRejection.METHOD,
+                                READ,
+                                "Returns why the exchange did not hold the money for a lease, or for an instance's last start.",
+                                new HoldSubject(Optional.of(17L), Optional.empty()),
+                                new HoldRejection(Optional.of("ALLOWANCE_EXCEEDED")))
+                        .errors(NOT_FOUND),
+                (caller, subject) -> holdRejection(caller.accountId(), subject));
+    }
+
+    private HoldRejection holdRejection(int accountId, HoldSubject subject) {
+        if (subject.instance().isPresent()) {
+            return new HoldRejection(Optional.ofNullable(
+                    service.instances.named(accountId, subject.instance().get()).holdRejection));
+        }
+        long leaseId = subject.leaseId().orElseThrow(() -> ApiException.invalid("lease_id", "is required"));
+        return new HoldRejection(Optional.ofNullable(service.grid.leases.owned(accountId, leaseId).holdRejection));
     }
 
     private void declareAcceptPrice() {

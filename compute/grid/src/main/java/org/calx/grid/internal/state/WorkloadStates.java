@@ -21,6 +21,9 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
     public void move(Instance instance, InstanceState state, String reason) {
         transactions.changed(instance).state = state;
         instance.message = reason;
+        if (state.compareTo(InstanceState.RUNNING) <= 0) {
+            instance.holdRejection = null;
+        }
     }
 
     /** Ends an instance for good. The caller marks it for storing. */

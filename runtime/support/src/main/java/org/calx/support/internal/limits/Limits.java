@@ -114,11 +114,6 @@ public final class Limits {
         return new LimitReachedException(reason + " (" + describe(level, limit) + ")" + advice);
     }
 
-    /** Whether the text of a rejection names one of these limits. */
-    public static boolean isNamedIn(String rejection) {
-        return rejection.contains("(" + SECTION + ".");
-    }
-
     /** The free space that no customer's write may use. */
     public long logReserveBytes() {
         return logReserveBytes;

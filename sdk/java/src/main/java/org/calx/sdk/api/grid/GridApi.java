@@ -574,6 +574,11 @@ public final class GridApi {
                 .with("max_price", maxPrice);
     }
 
+    /** Returns why the exchange did not hold the money for a lease, or for an instance's last start. Optional: lease_id, instance. */
+    public static Request<HoldRejection> getHoldRejection() {
+        return Request.of("private/grid.get_hold_rejection", HoldRejection.class);
+    }
+
     /** Returns the allowance that the account's renewals, contracts and waiting jobs need. */
     public static Request<RenewalAllowance> getRenewalAllowance() {
         return Request.of("private/grid.get_renewal_allowance", RenewalAllowance.class);
