@@ -1,12 +1,12 @@
 /**
- * Three customers of a German venue, whose VAT rises from 19 % to 21 % at 23:00 UTC. Each rents 8 GPUs for 19.04 an hour:
+ * Three customers of a German venue, whose VAT rises from 19 % to 21 % at 23:00 UTC. Each rents 8 GPUs for 16 net an hour:
  *
- *   by card   20:00 to 22:00                       38.08      19 %
- *   by bank   22:00 to 23:00                       19.04      19 %
- *             23:00 to 00:05:06                    20.6584    21 %
- *             a fifth of the rest, up to 08:00     30.14032   21 %
+ *   by card   20:00 to 22:00                       32         19 %
+ *   by bank   22:00 to 23:00                       16         19 %
+ *             23:00 to 00:10:21                    18.76      21 %
+ *             a fifth of the rest, up to 08:00     25.048     21 %
  *
- * So each is invoiced 107.92, and of 50 by card and 500 by bank gets 11.92 and 430.16 back.
+ * So each is invoiced 91.81 net, and gets back the rest of 50 by card and 500 by bank.
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -19,44 +19,65 @@ const IBAN = 'DE02120300000000202051';
 const CARD_ACCOUNT = 900;
 const CARD_ACCOUNT_CENTS = 200_000;
 
+/** A price is that of a whole rental and of its release. */
+const WITHOUT_VAT = {
+  prices: [
+    ['32.00', '6.40'],
+    ['160.00', '32.00'],
+  ],
+  money: { billed: '91.81', fee: '25.05', card: '18.00', cash: '440.19', total: '458.19' },
+};
+
+const toCents = (amount) => Math.round(amount * 100);
+
 /** An invoice is its category of EN 16931, its VAT and its total. */
 const CUSTOMERS = [
   {
     name: 'Basalt GmbH',
     country: 'DE',
     taxId: 'DE136695976',
-    quotes: ['6.08 EUR of VAT at 19 %.', '32.78 EUR of VAT at 19 %, then 21 %.'],
-    invoices: ['S 8.82 50.80', 'S 9.12 57.12'],
+    quotes: ['6.08 EUR of VAT at 19 %.', '33.28 EUR of VAT at 19 %, then 21 %.'],
+    invoices: ['S 9.12 57.12', 'S 9.20 53.01'],
+    prices: [
+      ['38.08', '7.62'],
+      ['193.28', '38.72'],
+    ],
+    money: { billed: '110.13', fee: '30.31', card: '11.92', cash: '427.95', total: '439.87' },
   },
   {
     name: 'Quartz & Fils SAS',
     country: 'FR',
     taxId: 'FR 32 123456789',
     quotes: ['by reverse charge', 'by reverse charge'],
-    invoices: ['AE 0.00 107.92'],
+    invoices: ['AE 0.00 91.81'],
+    ...WITHOUT_VAT,
   },
   {
     name: 'Ada Flint',
     country: 'US',
     taxId: '',
     quotes: ['No VAT is charged.', 'No VAT is charged.'],
-    invoices: ['O 0.00 107.92'],
+    invoices: ['O 0.00 91.81'],
+    ...WITHOUT_VAT,
   },
 ];
 
-/** The German provider gets 97.5 % of the rent and all fees: 167.08 with 26.68 of VAT, and 150.85 with 26.18. */
+/**
+ * The German provider earns 97.5 % of the rent and all fees: 167.08 with 26.68 of VAT, and 157.32 with 27.30.
+ * It gets all that the buyers pay, and the venue owes it the rest.
+ */
 const BALANCES = {
-  'Assets:Bank': 2209.52,
-  'Assets:CardReceipts': 108.99,
-  'Liabilities:Customers:Cash': -317.92278,
+  'Assets:Bank': 2191.67,
+  'Assets:CardReceipts': 96.83,
+  'Liabilities:Customers:Cash': -293.74368,
   'Liabilities:Customers:CardCredit': 0,
   'Liabilities:Customers:Held': 0,
   'Liabilities:Customers:Withdrawals': 0,
   'Liabilities:Suspense': 0,
-  'Liabilities:Tax:Output': -17.94,
-  'Liabilities:Tax:Input': 52.86,
-  'Income:Rent': -305.82,
-  'Expenses:ProviderRent': 265.07,
+  'Liabilities:Tax:Output': -18.32,
+  'Liabilities:Tax:Input': 53.98,
+  'Income:Rent': -275.43,
+  'Expenses:ProviderRent': 270.42,
   'Expenses:CardFees': 5.25,
 };
 
@@ -118,31 +139,31 @@ async function payIn(stage, customer) {
   await user.see('paid', user.panel('Card payments'));
 }
 
-async function rent(user, hours, texts) {
+async function rent(user, hours, [total, fee], tax) {
   await user.go('machines/period');
   await user.fill(user.page.getByRole('form', { name: /^Rent for/ }), { 'GPUs or cores': 8, Hours: hours });
-  for (const text of texts) await user.see(text);
+  for (const text of [`Whole price: ${total} EUR`, tax, `fee of ${fee} EUR`]) await user.see(text);
   await user.look('quote');
   await user.send(/^Rent for/);
   await user.button('Release').waitFor();
 }
 
 async function leaveEarly(stage, { user }) {
-  await user.see('Leaving now costs a release fee of 30.14 EUR');
+  await user.see('Leaving now costs a release fee of 30.31 EUR');
   await user.ask('Release');
 }
 
-async function settle(stage, { user }) {
+async function settle(stage, { user, money }) {
   await user.go('security/close');
   await user.see('dispute window');
   await user.look('closing');
   await user.ask('Pay ended leases');
   await user.go('home');
-  await user.see('442.08');
+  await user.see(money.total);
   await user.look('home');
   await user.go('billing');
-  for (const amount of ['442.08', '430.16', '11.92', '107.92']) await user.see(amount);
-  await user.see('30.14', user.row('Fee for leaving early'));
+  for (const amount of [money.total, money.cash, money.card, money.billed]) await user.see(amount);
+  await user.see(money.fee, user.row('Fee for leaving early'));
   await user.look('costs');
 }
 
@@ -154,7 +175,7 @@ async function withdraw(stage, customer) {
     `bank-account add --account ${/CALX0*(\d+)/.exec(customer.reference)[1]} --address ${IBAN} --now`,
   );
   await user.ask('Withdraw all', {}, { reviewed: true });
-  customer.withdrawal = /RF\d\dCALXW\d+/.exec(await user.row('430.16').innerText())[0];
+  customer.withdrawal = /RF\d\dCALXW\d+/.exec(await user.row(customer.money.cash).innerText())[0];
   await user.look('withdraw');
 }
 
@@ -162,7 +183,7 @@ async function issueNow({ user }) {
   await user.page.bringToFront();
   await user.go('billing/invoices');
   await user.ask('Issue now');
-  await user.see('8.82', user.row('50.80'));
+  await user.see('9.20', user.row('53.01'));
   await user.look('invoices');
 }
 
@@ -187,7 +208,7 @@ async function close(stage, { user, email, invoices }) {
 async function checkRefunds(stage) {
   const events = JSON.parse(await stage.ask('stripe')).filter(({ type }) => type.startsWith('refund.'));
   const refunds = new Map(events.map(({ data: { object } }) => [object.id, `${object.amount} ${object.currency}`]));
-  assert.deepEqual([...refunds.values()], Array(CUSTOMERS.length).fill('1192 eur'));
+  assert.deepEqual([...refunds.values()].sort(), ['1192 eur', '1800 eur', '1800 eur']);
 }
 
 async function checkBooks(stage) {
@@ -198,8 +219,8 @@ async function checkBooks(stage) {
   const input = await books(stage, 'export 2027-01 --format hledger');
   const report = execFileSync('hledger', ['-f', '-', 'balance', '-N', '-O', 'csv'], { input, encoding: 'utf8' });
   const taxes = (await books(stage, 'tax 2027-01')).replace(/ +/g, ' ');
-  assert.match(taxes, /sale reverse charge 0 % FR FR32123456789 107.92 0.00/);
-  assert.match(taxes, /sale standard 21 % DE 41.98 8.82/);
+  assert.match(taxes, /sale reverse charge 0 % FR FR32123456789 91.81 0.00/);
+  assert.match(taxes, /sale standard 21 % DE 43.81 9.20/);
   for (const [account, expected] of Object.entries(BALANCES)) {
     assert.equal(balances.find((row) => row.account === account)?.closing ?? 0, expected, account);
     assert.equal(Number(new RegExp(`"${account}","(\\S+) EUR"`).exec(report)?.[1] ?? 0), expected, account);
@@ -226,15 +247,15 @@ export async function billing(visitor, stage, options) {
   await each(payIn);
   const deposits = customers.map(({ reference }) => [reference, 50_000]);
   await bookStatement(stage, '2027-01-30', CARD_ACCOUNT_CENTS, deposits);
-  await each((_, { user, quotes }) => rent(user, 2, ['Whole price: 38.08 EUR', quotes[0], 'fee of 7.62 EUR']));
+  await each((_, { user, prices, quotes }) => rent(user, 2, prices[0], quotes[0]));
   await setClock(stage, '01-30T22:00:00');
-  await each((_, { user, quotes }) => rent(user, 10, ['Whole price: 190.40 EUR', quotes[1], 'fee of 38.08 EUR']));
-  await setClock(stage, '01-31T00:05:06');
+  await each((_, { user, prices, quotes }) => rent(user, 10, prices[1], quotes[1]));
+  await setClock(stage, '01-31T00:10:21');
   await each(leaveEarly);
-  await setClock(stage, '01-31T00:10:00');
+  await setClock(stage, '01-31T00:15:00');
   await each(settle);
   await each(withdraw);
-  const payouts = customers.map(({ withdrawal }) => [withdrawal, -43_016]);
+  const payouts = customers.map(({ withdrawal, money }) => [withdrawal, -toCents(money.cash)]);
   await bookStatement(stage, '2027-01-31', CARD_ACCOUNT_CENTS + 150_000, payouts);
   await issueNow(customers[0]);
   await each(close);

@@ -6,7 +6,10 @@ import { useWholePrice } from './useWholePrice';
 /** States a quote's tax, storage and cost of leaving. */
 export function WholePriceNote({ price }: { price?: WholePrice }) {
   const text = useWholePrice()(price);
-  const details = useTranslated({ en: 'Your billing details decide the VAT.', zh: '增值税取决于您的开票信息。' });
+  const details = useTranslated({
+    en: 'Your billing details decide the VAT. Any that is held and not charged returns.',
+    zh: '增值税取决于您的开票信息。已冻结但未收取的部分将退回。',
+  });
   if (!text) return null;
   return (
     <Note>

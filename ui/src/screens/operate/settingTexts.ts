@@ -101,7 +101,7 @@ const en = {
     agent: 'Providers, with the venue as agent',
   },
   reviewTax: (rate: string) =>
-    `From now on, prices include ${rate}% VAT. Charges that are already booked keep their tax.`,
+    `From now on, prices include ${rate}% VAT. Open deals keep their net price, and booked charges their tax.`,
   outboundAnswers: {
     true: 'Yes: notebooks need it',
     false: 'No',
@@ -233,7 +233,7 @@ const zh: typeof en = {
     principal: '交易所（自营）',
     agent: '供应商（交易所代理）',
   },
-  reviewTax: (rate) => `此后价格均含 ${rate}% 的增值税，已入账的费用保持原税额。`,
+  reviewTax: (rate) => `此后价格均含 ${rate}% 的增值税，未结交易的不含税价格和已入账的税额不变。`,
   outboundAnswers: {
     true: '是',
     false: '否',

@@ -195,6 +195,34 @@ public final class BooksCommand {
         System.out.println("booked " + kind + " of " + amount.value.toPlainString() + " " + amount.currency);
     }
 
+    @Command(name = "provider-tax", description = "List the VAT that the venue owes providers.")
+    void providerTax(@Mixin Report report) {
+        report.print(report.venue.call(GRID, "get_provider_tax", Map.of()), JsonNode.class, BooksCommand::printOwed);
+    }
+
+    @Command(
+            name = "record-provider-tax",
+            description = "Record VAT that you pay a provider by bank, so that it is not set off too.")
+    void recordProviderTax(
+            @Parameters(paramLabel = "ACCOUNT", description = "The provider's account.") int accountId,
+            @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "At most what is owed.")
+                    BigDecimal amount,
+            @Option(
+                            names = "--reference",
+                            required = true,
+                            paramLabel = "TEXT",
+                            description = "The transfer's reference. A repeat changes nothing.")
+                    String reference,
+            @Mixin Report report) {
+        Map<String, ?> transfer = Map.of("account_id", accountId, "amount", amount, "reference", reference);
+        report.print(report.venue.call(GRID, "record_provider_tax", transfer), JsonNode.class, BooksCommand::printOwed);
+    }
+
+    private static void printOwed(JsonNode owed) {
+        System.out.println("account " + owed.get("account_id") + " is owed "
+                + owed.get("amount").decimalValue().toPlainString());
+    }
+
     /** Money. */
     static final class Amount {
         @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "In whole cents.")

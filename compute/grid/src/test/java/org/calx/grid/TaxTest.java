@@ -11,6 +11,7 @@ import static org.calx.grid.Market.h100;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -56,7 +57,7 @@ class TaxTest extends TaxTestBase {
                 .orElseThrow();
     }
 
-    /** Three buyers use two hours at each rate, and pay a fifth of the other six: 38.08 + 38.08 + 22.848. */
+    /** Three buyers use two hours at each rate, and pay a fifth of the other six: 32 + 32 + 19.20 net. */
     private void rentAcrossTheChange() throws IOException {
         open("principal");
         register(ALICE, "DE", GERMAN);
@@ -66,8 +67,8 @@ class TaxTest extends TaxTestBase {
         cards.pay(ALICE, "200", false);
         passUntil("2027-01-15T22:00:00Z");
         assertThat(quote(ALICE).text())
-                .as("6.08 + 152.32 / 5")
-                .contains("190.40 USD, including 36.54 USD of VAT at 19 %, then 25 %", "release fee of 38.08 USD");
+                .as("32 * 0.19 + 128 * 0.25")
+                .contains("198.08 USD, including 38.08 USD of VAT at 19 %, then 25 %", "release fee of 40.00 USD");
         assertThat(quote(BOB).taxation()).isEqualTo(Taxation.REVERSE_CHARGE);
         assertThat(quote(RIVAL).taxation()).isEqualTo(Taxation.NOT_CHARGED);
         Map<Integer, Long> leases = new TreeMap<>();
@@ -84,7 +85,7 @@ class TaxTest extends TaxTestBase {
                                 Map.of("lease_id", leases.get(ALICE)),
                                 PaperMethods.LeaseCharges.class)
                         .leavingFee())
-                .isEqualByComparingTo("22.848");
+                .isEqualByComparingTo("24");
     }
 
     @Test
@@ -94,22 +95,23 @@ class TaxTest extends TaxTestBase {
         beginFebruary();
         MonthBooks books = january("close_books");
 
-        assertThat(cards.credit(ALICE)).isEqualByComparingTo("100.992");
-        assertThat(market.gain(BOB)).isEqualByComparingTo("-99.008");
-        assertThat(checked(issued(ALICE))).containsExactlyInAnyOrder("RENT 38.08 6.08", "RENT 60.93 12.19");
-        assertThat(checked(issued(BOB))).containsExactly("RENT 99.01 0.00");
-        assertThat(checked(issued(RIVAL))).containsExactly("RENT 99.01 0.00");
+        assertThat(cards.credit(ALICE)).isEqualByComparingTo("97.92");
+        assertThat(market.gain(BOB)).isEqualByComparingTo("-83.2");
+        assertThat(checked(issued(ALICE))).containsExactlyInAnyOrder("RENT 38.08 6.08", "RENT 64.00 12.80");
+        assertThat(checked(issued(BOB))).containsExactly("RENT 83.20 0.00");
+        assertThat(checked(issued(RIVAL))).containsExactly("RENT 83.20 0.00");
         assertThat(checked(issued(SELLER)))
-                .containsExactlyInAnyOrder("PAYOUT 291.31 0.00", "SELFBILL 111.38 17.78", "SELFBILL 179.93 35.99");
+                .as("the provider gets all 102.08 + 2 * 83.20, and is owed the rest of its VAT")
+                .containsExactlyInAnyOrder("PAYOUT 268.48 0.00", "SELFBILL 111.38 17.78", "SELFBILL 189.00 37.80");
         assertThat(leavers.getFirst().html())
-                .contains("Reverse charge", FRENCH, "<td>32 GPU-hour</td><td>2.38</td>", "release fee");
+                .contains("Reverse charge", FRENCH, "<td>32 GPU-hour</td><td>2.00</td>", "release fee");
         assertThat(balances(books))
-                .containsEntry("Liabilities:Tax:Output", -18.27)
-                .containsEntry("Liabilities:Tax:Input", 53.77)
-                .containsEntry("Income:Rent", -278.76)
-                .containsEntry("Expenses:ProviderRent", 237.54)
+                .containsEntry("Liabilities:Tax:Output", -18.88)
+                .containsEntry("Liabilities:Tax:Input", 55.58)
+                .containsEntry("Income:Rent", -249.6)
+                .containsEntry("Expenses:ProviderRent", 244.8)
                 .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
-        assertThat(En16931.failures(leavers.getFirst().ubl().orElseThrow().replace(">76.16<", ">77.16<")))
+        assertThat(En16931.failures(leavers.getFirst().ubl().orElseThrow().replace(">64.00<", ">65.00<")))
                 .as("the rules notice a wrong sum")
                 .isNotEmpty();
 
@@ -123,8 +125,8 @@ class TaxTest extends TaxTestBase {
                         row.net().setScale(2).toString()))
                 .contains(
                         "sale standard DE  32.00",
-                        "sale reverse_charge FR FR32123456789 99.01",
-                        "sale abroad US  99.01",
+                        "sale reverse_charge FR FR32123456789 83.20",
+                        "sale abroad US  83.20",
                         "purchase standard DE DE222222222 93.60");
         register(RIVAL, "MC", FRENCH);
         assertThat(quote(RIVAL).taxation()).as("Monaco counts as France").isEqualTo(Taxation.REVERSE_CHARGE);
@@ -135,7 +137,7 @@ class TaxTest extends TaxTestBase {
         assertThat(issued(BOB)).isEqualTo(leavers);
         assertThat(january("get_books")).isEqualTo(books);
         List<Document> later = issueNow(BOB);
-        assertThat(checked(later)).as("19.04 at Italy's 22 %").endsWith("RENT 19.04 3.43");
+        assertThat(checked(later)).as("16 net at Italy's 22 %").endsWith("RENT 19.52 3.52");
         assertThat(later.getLast().month()).isEqualTo("2027-02");
     }
 
@@ -148,7 +150,7 @@ class TaxTest extends TaxTestBase {
                 folder.resolve("month.journal"), new BookExport(january("close_books"), Map.of()).hledger());
 
         assertThat(String.join(" ", MonthEndTest.hledgerBalances(journal, "Liabilities:Tax")))
-                .contains("-18.27", "53.77");
+                .contains("-18.88", "55.58");
     }
 
     /** A German business rents two hours for 38.08, which are 32.00 and 6.08 of tax. */
@@ -202,9 +204,7 @@ class TaxTest extends TaxTestBase {
         passUntil("2027-01-17T00:00:00Z");
         market.rent(BOB, h100(8, 2, Tier.STANDARD));
         market.settle();
-        assertThat(market.gain(SELLER))
-                .as("31.20 - 16, and 38.08 / 1.25 less 2.5 %")
-                .isEqualByComparingTo("44.9024");
+        assertThat(market.gain(SELLER)).as("31.20 - 16, and 32 less 2.5 %").isEqualByComparingTo("46.40");
     }
 
     @Test
@@ -274,7 +274,7 @@ class TaxTest extends TaxTestBase {
 
     @Test
     void chargesOfAnEarlierReleaseKeepTheirInvoice() throws IOException {
-        rentFrom("agent", "FR", FRENCH);
+        rentFrom("agent", "DE", "DE222222222");
         market.grid.runtime.transact(sql -> {
             List.of("calx_tax_line", "charge_tax").forEach(table -> sql.update("DELETE FROM " + table));
             return sql.update("INSERT INTO earlier_charges VALUES (1)");
@@ -312,7 +312,7 @@ class TaxTest extends TaxTestBase {
                 .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
     }
 
-    /** Each buyer pays 38.08, which is 31.213115 without Italy's VAT of 22 %. */
+    /** Each buyer pays 32 net. */
     @Test
     void onlyConsumersInOtherEuStatesCountAsDistanceSales() throws IOException {
         open("principal");
@@ -327,6 +327,41 @@ class TaxTest extends TaxTestBase {
 
         assertThat(market.as(OPERATOR).list("private/grid.get_distance_sales", Map.of(), DistanceSales.class))
                 .map(row -> row.country() + " " + row.net().doubleValue())
-                .containsExactly("IT 31.213115");
+                .containsExactly("IT 32.0");
+    }
+
+    @Test
+    void anInvoiceNamesTheDetailsThatWereCharged() throws IOException {
+        rentFrom("principal", "DE", null);
+        register(ALICE, "FR", FRENCH);
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.settle();
+        register(ALICE, "US", null);
+
+        List<Document> papers = issueNow(ALICE);
+        assertThat(checked(papers)).containsExactly("RENT 38.08 6.08", "RENT 32.00 0.00");
+        assertThat(papers.getFirst().html()).contains("DE111111111").doesNotContain(FRENCH);
+        assertThat(papers.getLast().html()).contains(FRENCH);
+    }
+
+    /** The buyer pays 32, and the provider charges 31.20 plus 5.928. */
+    @Test
+    void taxThatNoBuyerPaysReachesItsProviderOnce() throws IOException {
+        open("principal");
+        register(BOB, "FR", FRENCH);
+        register(SELLER, "DE", GERMAN);
+        market.rent(BOB, h100(8, 2, Tier.STANDARD));
+        market.settle();
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("32");
+
+        assertThat(payTax("first")).isEqualByComparingTo("0.128");
+        assertThat(payTax("first")).isEqualByComparingTo("0.128");
+        assertThatThrownBy(() -> payTax("second")).hasMessageContaining("at most 0.128");
+    }
+
+    private BigDecimal payTax(String reference) {
+        return market.unlisted("record_provider_tax", Map.of("account_id", SELLER, "amount", 5, "reference", reference))
+                .get("amount")
+                .decimalValue();
     }
 }

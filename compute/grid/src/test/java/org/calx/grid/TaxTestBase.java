@@ -39,6 +39,11 @@ abstract class TaxTestBase {
     static final Caller OPERATOR = Caller.operator(1, "operator");
     static final String NAME = "Müller & <Söhne>";
 
+    static final String GERMAN_VAT = """
+            vat { role = principal, country = DE, rate = 0.19, countries.IT.rate = 0.22 }
+            vat.seller { name = Rechenwerk GmbH, address = Berlin, tax-id = DE123456789 }
+            """;
+
     @TempDir
     Path folder;
 

@@ -135,7 +135,7 @@ record Lots(Grid grid, GridJournal journal, Kind kind, ObjLongConsumer<Lease> on
         Posting posting = journal.begin(GridEntryType.GREEN_PURCHASE, lease)
                 .hold(purpose(), lease.accountId, price, hold.micros());
         owed.forEach((seller, micros) -> {
-            Sale.offBill(grid, lease, kind.name, grid.nowS()).add(lease.accountId, seller, new Gross(micros), 0);
+            Sale.offBill(grid, lease, kind.name, grid.nowS(), null).add(lease.accountId, seller, new Gross(micros), 0);
             long taxMicros = new ProviderTax(grid).take(seller, 0, micros);
             Flow flow = new Flow(purpose(), lease.accountId, seller, Flow.Booking.NONE);
             posting.pay(flow, price, micros - taxMicros)

@@ -117,8 +117,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
     /** Whether an instance that could pay has lost its machines to its provider's leaving, and can follow its disk elsewhere. */
     boolean isEvicted(Instance instance, Lease lease) {
         return lease.renewal != null
-                && lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS)
-                        >= lease.renewal.priceMicros * lease.units
+                && lease.renewal.budgetMicros - lease.budgetedMicros() >= lease.renewal.priceMicros * lease.units
                 && lease.use.hasExpired
                 && lease.fault == null
                 && copies.isLeaving(instance)

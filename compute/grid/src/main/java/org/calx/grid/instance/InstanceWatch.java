@@ -271,7 +271,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             }
         } else if (job.isCutShort && (lease.use.isInterrupted || instances.changes.isEvicted(instance, lease))) {
             instances.halt(instance, reason);
-            instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.valueMicros(lease.startS, lease.endS);
+            instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.budgetedMicros();
             instance.priceMicros = lease.renewal.priceMicros;
             grid.workloads.move(instance, InstanceState.WAITING, reason);
             notify(instance, "instance_waiting", instances.disk(instance).orElseThrow().endS);

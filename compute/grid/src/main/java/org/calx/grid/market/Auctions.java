@@ -103,7 +103,10 @@ public final class Auctions {
                                         ? "the cluster does not have that many whole nodes free for that time"
                                         : "your account is restricted or owes a refund, and cannot sell"));
         List<Packing.Room> lettable = matcher.pledged.lettable(
-                rooms, one, Integer.MAX_VALUE, Amounts.micros("reserve_price", request.reservePrice()));
+                rooms,
+                one,
+                Integer.MAX_VALUE,
+                matcher.pricing.netMicros(cluster, one, Amounts.micros("reserve_price", request.reservePrice())));
         if (lettable.size() < request.nodes()) {
             throw PledgedHours.rejection();
         }

@@ -75,7 +75,7 @@ record ContractCloseOuts(
         contract.priceMicros = contract.basisMicros;
         repriced.forEach(month -> month.priceMicros = null);
         Lease lot = transactions.changed(leases.get(contract.id));
-        lot.begin(lot.startS, value.priceMicros(unpaid.getFirst()));
+        lot.begin(lot.startS, value.grossPriceMicros(unpaid.getFirst()));
         if (contract.paymentDueS != 0) {
             unpaid.getFirst().priceMicros = lot.priceMicros();
         }

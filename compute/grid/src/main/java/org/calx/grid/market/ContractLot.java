@@ -83,7 +83,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
     private long costMicros(long startS) {
         return grid.contractValues
                 .of(contract)
-                .priceMicros(months(startS, startS + 1).getFirst());
+                .grossPriceMicros(months(startS, startS + 1).getFirst());
     }
 
     /** What its buyer loses if so many nodes of an offer are sold. */
@@ -142,7 +142,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
                 .map(placements -> Slices.match(lot.model, placements, month.priceMicros)
                         .lease(contract.accountId, Lease.Origin.HEDGE, null))
                 .toList();
-        long rentMicros = grid.contractValues.of(contract).rentMicros(month);
+        long rentMicros = grid.contractValues.of(contract).instalmentMicros(month);
         for (Lease lease : parts) {
             long micros = lease == parts.getLast()
                     ? rentMicros

@@ -60,6 +60,7 @@ record ContractSecurities(
         if (isAccepted) {
             Held security = Held.security(contract, party);
             journal.begin(GridEntryType.CONTRACT_HOLD, contract)
+                    .during(security.period())
                     .hold(Purpose.RENT, party.accountId, security, party.pendingRentMicros)
                     .hold(Purpose.BOND, party.accountId, security, party.pendingMicros - party.pendingRentMicros)
                     .post();

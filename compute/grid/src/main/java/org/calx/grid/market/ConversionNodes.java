@@ -12,6 +12,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.BasisQuote;
 import org.calx.grid.state.Cluster;
@@ -69,12 +70,15 @@ record ConversionNodes(Grid grid, Matcher matcher) {
                                         want.model(),
                                         Instant.ofEpochSecond(want.fromS()),
                                         Instant.ofEpochSecond(want.toS()))));
+        conversion.taxBps = DealRates.of(grid)
+                .agreed(
+                        conversion.seller,
+                        conversion.buyer,
+                        found.want().fromS(),
+                        found.want().toS())
+                .bps();
         return new Match(
-                found.want(),
-                found.cluster(),
-                found.placements(),
-                conversion.indexMicros + conversion.basisMicros,
-                null);
+                found.want(), found.cluster(), found.placements(), ConversionViews.priceMicros(conversion), null);
     }
 
     /** The period that leaves no gap and no overlap. Between two converted months it has a few hours more or less than a lot. */

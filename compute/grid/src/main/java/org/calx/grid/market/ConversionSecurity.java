@@ -23,7 +23,9 @@ record ConversionSecurity(Grid grid, GridJournal journal) {
         if (grid.hasFirmLeases) {
             grid.changed(conversion).depositPercent =
                     new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(conversion.seller);
-            long micros = lease.valueMicros(lease.startS, lease.endS) / WHOLE_PERCENT * conversion.depositPercent;
+            long micros = lease.netMicros(lease.valueMicros(lease.startS, lease.endS))
+                    / WHOLE_PERCENT
+                    * conversion.depositPercent;
             journal.requestHold(Escrow.Kind.CONVERSION, Purpose.BOND, Held.deposit(conversion), micros);
         }
         return grid.hasFirmLeases;

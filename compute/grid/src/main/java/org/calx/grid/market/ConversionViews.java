@@ -10,6 +10,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Conversion;
 import org.calx.grid.state.Grid;
+import org.calx.service.internal.tax.TaxRate;
 import org.calx.view.InstrumentView;
 
 /** The sums that the sides of a conversion see. */
@@ -33,6 +34,8 @@ public record ConversionViews(Grid grid) {
                 conversion.lotHours == 0 ? gpuHours : BigDecimal.valueOf(conversion.lots * conversion.lotHours);
         BigDecimal index = Amounts.decimal(conversion.indexMicros);
         BigDecimal basis = Amounts.decimal(conversion.basisMicros);
+        BigDecimal rent = Amounts.decimal(priceMicros(conversion));
+        long taxMicros = priceMicros(conversion) - conversion.indexMicros - conversion.basisMicros;
         Optional<BigDecimal> hedge = Optional.ofNullable(
                         buys ? conversion.buyerHedgeMicros : conversion.sellerHedgeMicros)
                 .map(Amounts::decimal);
@@ -49,15 +52,14 @@ public record ConversionViews(Grid grid) {
                 conversion.endS,
                 index,
                 basis,
-                index.add(basis),
-                index.add(basis).multiply(gpuHours),
+                rent,
+                rent.multiply(gpuHours),
                 hedge,
                 hedge.map(price -> (buys ? index.subtract(price) : price.subtract(index)).multiply(lotHours)),
                 Optional.ofNullable(buys ? conversion.buyerHedgeMicros : conversion.sellerHedgeMicros)
-                        .map(micros -> Amounts.decimal(allInMicros(conversion, micros))),
-                hedge.map(price -> index.add(basis)
-                        .multiply(gpuHours)
-                        .add(price.subtract(index).multiply(lotHours))));
+                        .map(micros -> Amounts.decimal(allInMicros(conversion, micros) + taxMicros)),
+                hedge.map(price ->
+                        rent.multiply(gpuHours).add(price.subtract(index).multiply(lotHours))));
     }
 
     /** The price of an hour with the futures' result spread over the lease, for a side that has hedged at this price. */
@@ -77,5 +79,10 @@ public record ConversionViews(Grid grid) {
                 .last()
                 .map(published -> (published.fixing().priceMicros() + tickMicros / 2) / tickMicros * tickMicros)
                 .orElseThrow(() -> GridErrors.WRONG_STATE.because(future.product.spec.code() + " has no fixing yet"));
+    }
+
+    /** The price of the lease: the index plus the basis, with VAT. */
+    static long priceMicros(Conversion conversion) {
+        return TaxRate.ofDeal(conversion.taxBps).grossMicros(conversion.indexMicros + conversion.basisMicros);
     }
 }

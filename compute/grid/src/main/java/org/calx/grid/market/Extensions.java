@@ -11,6 +11,7 @@ import org.calx.grid.internal.contracts.ContractRules;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.money.Bills;
@@ -41,7 +42,7 @@ record Extensions(
         Match added = match(lease, request, isRenewal);
         budgets.requireOwn(lease);
         bills.checkBudget(lease.accountId, added.heldMicros());
-        hold(lease, added.heldMicros());
+
         if (lease.origin != Lease.Origin.JOB) {
             rules.noteCurve(lease, lease.endS, request.endS());
         } else if (!isRenewal) {
@@ -50,6 +51,7 @@ record Extensions(
         matcher.running.use(added, lease);
         lease.priceAddedHours(added.priceMicros());
         lease.requestExtension(added.placements(), request.endS());
+        hold(lease, added.heldMicros());
     }
 
     Match match(Lease lease, Extend request, boolean isRenewal) {
@@ -99,9 +101,9 @@ record Extensions(
 
     private Match priced(Lease lease, List<Placement> placements, Extend request, boolean isRenewal) {
         long renewalMicros = lease.renewal != null ? lease.renewal.priceMicros : renewals.priceMicros(lease);
-        Match added = matcher.extension(
+        Match added = extension(
                 lease, placements, request.endS(), Optional.of(renewalMicros).filter(_ -> isRenewal));
-        matcher.pledged.requireLettable(added);
+        matcher.pledged.requireLettable(added, lease.netMicros(added.priceMicros()));
         long priceMicros = added.priceMicros();
         if (request.maxPrice()
                 .filter(max -> Amounts.micros("max_price", max) < priceMicros)
@@ -174,5 +176,17 @@ record Extensions(
     void hold(Lease lease, long micros) {
         money.commitBond(lease, Matcher.coverMicros(micros));
         money.requestHold(Escrow.Kind.LEASE, lease, micros);
+    }
+
+    /** A lease's nodes up to a later end: a renewal at its own price and other hours at the list's, unless a running offer is cheaper. */
+    private Match extension(Lease lease, List<Placement> placements, long endS, Optional<Long> renewalMicros) {
+        Cluster cluster = grid.clusters.get(lease.clusterId);
+        long priceMicros = renewalMicros.orElseGet(() -> DealRates.of(grid)
+                .forLeaseMicros(
+                        cluster.accountId,
+                        matcher.pricing.priceMicros(cluster, lease.model, lease.tier, lease.endS, endS),
+                        lease));
+        Match match = new Match(Want.rest(lease, 0).during(lease.endS, endS), cluster, placements, priceMicros, null);
+        return lease.tier == Tier.STANDARD ? matcher.running.cheapen(match) : match;
     }
 }

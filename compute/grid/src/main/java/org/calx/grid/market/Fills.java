@@ -133,7 +133,8 @@ final class Fills implements OrderBook.Machines {
         offer.clusterId = cluster.id;
         offer.oneInterconnect = cluster.hasInterconnect();
         offer.nodes = Integer.MAX_VALUE;
-        offer.priceMicros = matcher.priceMicros(cluster, window.model(), Tier.STANDARD, window.startS(), window.endS());
+        offer.priceMicros =
+                matcher.pricing.priceMicros(cluster, window.model(), Tier.STANDARD, window.startS(), window.endS());
         return offer;
     }
 
@@ -158,8 +159,11 @@ final class Fills implements OrderBook.Machines {
 
     /** What a cluster can let at a price throughout the window, in this grade or better. */
     List<Placement> free(long clusterId, GradeClass grade, long priceMicros) {
+        long netMicros = priceMicros == PledgedHours.ANY_PRICE
+                ? priceMicros
+                : matcher.pricing.netMicros(grid.cluster(clusterId), node(grade), priceMicros);
         List<Packing.Room> rooms =
-                matcher.pledged.lettable(rooms(clusterId, grade), node(grade), Integer.MAX_VALUE, priceMicros);
+                matcher.pledged.lettable(rooms(clusterId, grade), node(grade), Integer.MAX_VALUE, netMicros);
         return Slices.free(rooms, window.startS(), window.endS());
     }
 

@@ -71,10 +71,12 @@ public final class FirmContracts {
     /** Sets the nodes aside for the whole term, and asks for the buyer's cash. The provider's is asked for once that is held. */
     FirmContract sign(FirmContract draft, Match match) {
         ContractValue value = grid.contractValues.of(draft);
-        long rentMicros = value.rentMicros(draft.months.getFirst());
+        long rentMicros = value.instalmentMicros(draft.months.getFirst());
         long depositMicros = buyerDepositMicros(draft, value);
         leases.checkLimits(draft.accountId, rentMicros + depositMicros);
-        draft.id = leases.setAside(match, "a firm contract").id;
+        Lease lot = leases.setAside(match, "a firm contract");
+        grid.changed(lot).includeTax(draft.taxBps);
+        draft.id = lot.id;
         draft.userId = grid.actor.userOf(draft.accountId);
         securities.hold(grid.contracts.add(draft), draft.buyer, rentMicros, depositMicros);
         return draft;
@@ -204,8 +206,8 @@ public final class FirmContracts {
         if (contract.buyer.pendingMicros == 0 && grid.nowS() >= contract.buyer.rentRetryS) {
             unpaid.filter(month -> grid.nowS() >= month.startS - FirmContract.LEAD_S)
                     .ifPresent(month -> {
-                        month.priceMicros = value.priceMicros(month);
-                        securities.hold(contract, contract.buyer, value.rentMicros(month), 0);
+                        month.priceMicros = value.grossPriceMicros(month);
+                        securities.hold(contract, contract.buyer, value.instalmentMicros(month), 0);
                     });
         }
         // Cash that is paid in for a missed instalment must not go to a call.
@@ -227,7 +229,7 @@ public final class FirmContracts {
      */
     private void payFromSecurity(FirmContract contract, Month month, ContractValue value) {
         long fallMicros = Math.max(0, -value.riseMicros(other -> other != month && other.isUnpaid()));
-        long restMicros = contract.buyer.heldMicros - value.rentMicros(month);
+        long restMicros = contract.buyer.heldMicros - value.instalmentMicros(month);
         if (restMicros >= 0
                 && restMicros + contract.buyer.guaranteedMicros() + value.titlesMicros(ContractSide.BUYER)
                         >= fallMicros) {
@@ -287,7 +289,7 @@ public final class FirmContracts {
         }
         for (Month month : contract.months) {
             if (month.isUnpaid() || endsLeases && month.cancelledBy == null && month.endS > grid.nowS()) {
-                month.priceMicros = value.priceMicros(month);
+                month.priceMicros = value.grossPriceMicros(month);
                 month.cancelledBy = defaulter;
             }
         }

@@ -268,7 +268,7 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
         long priceMicros = instance.isFilesOnly
                 ? 0
                 : node.cluster.prices.containsKey(instance.model)
-                        ? matcher.priceMicros(node.cluster, instance.model, tier, nowS, want.toS())
+                        ? matcher.pricing.priceMicros(node.cluster, want, instance.accountId)
                         : instance.priceMicros;
         return matcher.running.cheapen(
                 new Match(want, node.cluster, List.of(Placement.on(node, units, nowS, want.toS())), priceMicros, null));

@@ -144,7 +144,11 @@ record JobChoices(JobMatcher machines, int buyer, Set<String> needs, int nodes, 
                 .flatMap(node -> size(choice, node)
                         .map(units -> Amounts.valueMicros(
                                 machines.matcher()
-                                        .priceMicros(node.cluster, model, want.tier(), want.fromS(), want.toS()),
+                                        .pricing
+                                        .priceMicros(
+                                                node.cluster,
+                                                want.withModel(model),
+                                                machines.grid().actor.accountId()),
                                 units,
                                 durationS))
                         .stream())

@@ -19,6 +19,7 @@ import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.state.Amounts;
@@ -27,6 +28,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.service.internal.tax.TaxRate;
 import org.calx.service.method.ApiException;
 
 /** Finds machines for a job among the clusters that can run it: at first, and again after each preemption. */
@@ -245,16 +247,13 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                 || lease.placements.size() >= Lease.MAX_PLACEMENTS + lease.units) {
             return;
         }
+        long endS = lease.endS + nowS - lease.preemptedS;
+        TaxRate today = DealRates.of(grid).agreed(old.accountId, 0, nowS, endS);
+        long maxMicros = lease.taxBps == null
+                ? lease.priceMicros()
+                : new TaxRate(lease.taxBps).convertMicros(lease.priceMicros(), today);
         Want rest = new Want(
-                lease.model,
-                lease.units,
-                nowS,
-                lease.endS + nowS - lease.preemptedS,
-                Tier.SPOT,
-                lease.grade,
-                lease.region,
-                lease.priceMicros(),
-                lease.minShare);
+                lease.model, lease.units, nowS, endS, Tier.SPOT, lease.grade, lease.region, maxMicros, lease.minShare);
         matcher.best(
                         rest,
                         Matcher.Sources.FREE_NODES,
@@ -267,7 +266,7 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                     grid.note(lease, "resumed on " + match.cluster().name);
                     lease.resume(match.placements());
                     for (Placement placement : match.placements()) {
-                        placement.costMicros = match.priceMicros();
+                        placement.costMicros = Math.min(lease.priceMicros(), matcher.pricing.costMicros(match, lease));
                         grid.book(lease, placement);
                     }
                     grid.workloads.restart(job, "starts again after a preemption");

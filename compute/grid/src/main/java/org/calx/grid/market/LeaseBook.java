@@ -145,7 +145,8 @@ public final class LeaseBook {
             end(
                     bid,
                     OrderState.REJECTED,
-                    "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text());
+                    "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": "
+                            + leases.whyNotHeld(hold, reason));
         }
     }
 

@@ -18,6 +18,7 @@ import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.Commission;
@@ -110,7 +111,8 @@ public final class Leases implements Hours {
             Match match = best.get();
             if (origin == Lease.Origin.JOB && match.offer() == null) {
                 // A workload may name its node, and so pass the matcher by.
-                matcher.pledged.requireLettable(match);
+                matcher.pledged.requireLettable(
+                        match, matcher.pricing.netMicros(match.cluster(), match.want(), match.priceMicros()));
             }
             checkLimits(buyer, match.heldMicros());
             Lease lease = match.lease(buyer, origin, key);
@@ -182,7 +184,18 @@ public final class Leases implements Hours {
         }
     }
 
+    /** A part or a resale has the rate of the deal that it comes from, so that all their prices can be compared. */
+    private Long taxBps(Lease lease) {
+        if (lease.contractId != 0) {
+            return grid.leases.find(lease.contractId).orElseThrow().taxBps;
+        }
+        return DealRates.of(grid)
+                .agreed(lease.seller, lease.accountId, lease.startS, lease.endS)
+                .bps();
+    }
+
     void open(Lease lease) {
+        lease.includeTax(taxBps(lease));
         grid.attach(grid.leases.add(lease));
         contractRules.bind(lease);
         fees.onOpened(lease);
@@ -231,6 +244,11 @@ public final class Leases implements Hours {
             settlement.releaseSurplus(lease);
         }
         return Optional.empty();
+    }
+
+    /** Explains a rejected hold to the owner of the cash. */
+    String whyNotHeld(Escrow.Movement hold, RejectReason reason) {
+        return grid.customers.whyNotHeld(hold.accountId(), grid.settings.currency(), hold.micros(), reason);
     }
 
     /** Ends a lease that never started, and returns its money. */

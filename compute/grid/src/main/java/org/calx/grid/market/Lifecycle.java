@@ -74,8 +74,8 @@ public final class Lifecycle {
     public void onHold(Escrow.Movement hold, RejectReason reason) {
         leases.onHold(hold, reason).ifPresent(lease -> {
             if (reason != RejectReason.NONE) {
-                String why = "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": " + reason.text()
-                        + grid.cardCredit.whyNotPaid(lease, hold.micros());
+                String why = "the exchange cannot hold " + Amounts.decimal(hold.micros()) + ": "
+                        + leases.whyNotHeld(hold, reason) + grid.cardCredit.whyNotPaid(lease, hold.micros());
                 requeues.onRejected(lease, why);
                 leases.reject(lease, why);
             }

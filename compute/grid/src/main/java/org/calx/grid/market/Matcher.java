@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -38,7 +39,6 @@ import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
-import org.calx.grid.state.Placement;
 
 /** Finds the cheapest machines for a demand, among providers' clusters, resold leases and standing offers. Changes nothing. */
 public final class Matcher {
@@ -48,10 +48,8 @@ public final class Matcher {
     /** Spot takes a node that is free for this long when none is free throughout. */
     private static final long MIN_SPOT_S = 300;
 
-    private static final long FALL_TICK_MICROS = 100;
-
     private final Grid grid;
-    private final Pricing pricing;
+    final Pricing pricing;
     private final Carbon carbon;
     final RunningOffers running;
     final PledgedHours pledged;
@@ -93,17 +91,28 @@ public final class Matcher {
 
     /** The same with the commission, the cost of leaving, and whether a running workload will use the hours. */
     public Quoted.Quote quoteTerms(int buyer, Demand demand, Shape minimum, Optional<Long> providerId) {
+        return quoteTerms(buyer, demand, minimum, providerId, (quote, _) -> quote);
+    }
+
+    /** Passes a quote, and the rate of VAT in its price, to a function that completes it. Internal: not a supported API. */
+    public Quoted.Quote quoteTerms(
+            int buyer,
+            Demand demand,
+            Shape minimum,
+            Optional<Long> providerId,
+            BiFunction<Quoted.Quote, Long, Quoted.Quote> complete) {
         Match match = match(
                 demand,
                 minimum,
                 buyer == 0 ? Sources.ALL : sources(buyer),
                 grid.providers.forRental(buyer, providerId));
-        return new Quoted.Quote(
+        Quoted.Quote quote = new Quoted.Quote(
                 match.quote(),
                 grid.commission.quoted(),
                 LeavingFees.quote(grid, match),
                 Optional.of(true)
                         .filter(_ -> Packing.effect(match, grid.clock, grid.contracts) == Packing.Effect.JOINS));
+        return complete.apply(quote, pricing.taxBps(match));
     }
 
     /** What a buyer's rental may take. Card credit does not buy resold hours. */
@@ -155,7 +164,7 @@ public final class Matcher {
     }
 
     Optional<Match> best(Want want, Sources sources, Predicate<Cluster> admits) {
-        Optional<Match> direct = cheapest(want, admits, true, Ask::priceMicros);
+        Optional<Match> direct = cheapest(want, admits, true, netPrice(want));
         if (direct.isEmpty() && want.tier() == Tier.SPOT && want.toS() - want.fromS() > MIN_SPOT_S) {
             return cheapest(want.during(want.fromS(), want.fromS() + MIN_SPOT_S), admits)
                     .filter(brief -> brief.placements().stream()
@@ -195,7 +204,7 @@ public final class Matcher {
 
     /** Of some clusters that have the machines, the best for running workloads; then the cheapest, and the one that joined first. */
     Optional<Match> cheapest(Want want, Predicate<Cluster> eligible) {
-        return cheapest(want, eligible, false, Ask::priceMicros);
+        return cheapest(want, eligible, false, netPrice(want));
     }
 
     /** The same for hours whose net price is agreed apart from the cluster's list. */
@@ -256,33 +265,15 @@ public final class Matcher {
         return micros;
     }
 
-    /** A lease's nodes up to a later end: a renewal at its own price and other hours at the list's, unless a running offer is cheaper. */
-    Match extension(Lease lease, List<Placement> placements, long endS, Optional<Long> renewalMicros) {
-        Cluster cluster = grid.clusters.get(lease.clusterId);
-        long priceMicros =
-                renewalMicros.orElseGet(() -> priceMicros(cluster, lease.model, lease.tier, lease.endS, endS));
-        Match match = new Match(Want.rest(lease, 0).during(lease.endS, endS), cluster, placements, priceMicros, null);
-        return lease.tier == Tier.STANDARD ? running.cheapen(match) : match;
+    private Function<Ask, Long> netPrice(Want want) {
+        return ask -> pricing.netMicros(ask.cluster(), want, ask.priceMicros());
     }
 
     private Ask ask(Cluster cluster, Want want, boolean seesOffers) {
-        long listMicros = priceMicros(cluster, want.model(), want.tier(), want.fromS(), want.toS());
+        long listMicros = pricing.priceMicros(cluster, want, want.purpose().accountId());
         return running.best(cluster, want, seesOffers ? listMicros : 0)
                 .map(offer -> new Ask(cluster, offer.priceMicros, new Match.Offer(offer, null)))
                 .orElseGet(() -> new Ask(cluster, listMicros, null));
-    }
-
-    /** A cluster's price for an interval. In the standard tier, hours that are near may cost less. */
-    long priceMicros(Cluster cluster, String model, Tier tier, long fromS, long toS) {
-        long priceMicros = pricing.priceMicros(cluster, model, tier);
-        Cluster.Fall fall = tier == Tier.STANDARD ? cluster.falls.get(model) : null;
-        long nowS = grid.nowS();
-        return fall == null
-                ? priceMicros
-                : Math.min(
-                        priceMicros,
-                        Math.ceilDiv(fall.meanMicros(priceMicros, fromS - nowS, toS - nowS), FALL_TICK_MICROS)
-                                * FALL_TICK_MICROS);
     }
 
     /** What is for sale. Spares are sold only as spot. */

@@ -126,7 +126,7 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
     }
 
     private long priceMicros(Cluster cluster, Want want) {
-        return matcher.priceMicros(cluster, want.model(), want.tier(), want.fromS(), want.toS());
+        return matcher.pricing.priceMicros(cluster, want, hours.accountId());
     }
 
     /** What a quote says of the own hours in a match; empty if it has none. */

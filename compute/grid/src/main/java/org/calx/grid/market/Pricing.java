@@ -4,11 +4,16 @@ import java.util.Locale;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
+import org.calx.service.internal.tax.TaxRate;
 
 /** What a cluster asks for a model. */
 public final class Pricing {
@@ -37,7 +42,13 @@ public final class Pricing {
         if (!cluster.prices.containsKey(model) && cluster.prices.size() >= Registry.MAX_MODELS) {
             throw GridErrors.LIMIT_REACHED.because("a cluster prices at most " + Registry.MAX_MODELS + " models");
         }
-        grid.changed(cluster).prices.put(model, price);
+        Price old = grid.changed(cluster).prices.put(model, price);
+        if (old != null && old.price().compareTo(price.price()) != 0) {
+            cluster.priceTaxBps.remove(model);
+        }
+        if (venueRate().bps() > 0) {
+            cluster.priceTaxBps.putIfAbsent(model, venueRate().bps());
+        }
         cluster.pool(model).pricedS = 0;
         return price;
     }
@@ -47,23 +58,91 @@ public final class Pricing {
         Price price = cluster.prices.get(model);
         Cluster.Pool pool = cluster.pool(model);
         if (grid.nowS() - pool.pricedS >= REPRICE_S) {
-            long floorMicros = Amounts.micros("price", price.price());
+            long floorMicros = listedMicros(cluster, model, Amounts.micros("price", price.price()));
             pool.priceMicros = price.dynamic()
                     ? dynamicMicros(
                             pool,
                             floorMicros,
-                            indexMicros(model, cluster.region).orElse(floorMicros))
+                            indexMicros(model, cluster.region)
+                                    .map(DealRates.of(grid).listed(cluster.accountId)::grossMicros)
+                                    .orElse(floorMicros))
                     : floorMicros;
             pool.pricedS = grid.nowS();
         }
         return switch (tier) {
             case SPOT ->
                 price.spotPrice()
-                        .map(spot -> Amounts.micros("spot_price", spot))
+                        .map(spot -> listedMicros(cluster, model, Amounts.micros("spot_price", spot)))
                         .orElse(pool.priceMicros);
             case STANDARD -> pool.priceMicros;
             case GUARANTEED -> Math.ceilDiv(pool.priceMicros * (100 + GUARANTEE_PERCENT), 100);
         };
+    }
+
+    /** The mean price of an interval, after any fall of the price of unsold hours. */
+    long priceMicros(Cluster cluster, String model, Tier tier, long fromS, long toS) {
+        long priceMicros = priceMicros(cluster, model, tier);
+        Cluster.Fall fall = tier == Tier.STANDARD ? cluster.falls.get(model) : null;
+        long nowS = grid.nowS();
+        return fall == null
+                ? priceMicros
+                : Math.min(
+                        priceMicros,
+                        Math.ceilDiv(fall.meanMicros(priceMicros, fromS - nowS, toS - nowS), TICK_MICROS)
+                                * TICK_MICROS);
+    }
+
+    /** The price of a new lease, which is above the listed one if its buyer pays more VAT. */
+    long priceMicros(Cluster cluster, Want want, int buyerId) {
+        DealRates rates = DealRates.of(grid);
+        return rates.listed(cluster.accountId)
+                .convertMicros(
+                        priceMicros(cluster, want.model(), want.tier(), want.fromS(), want.toS()),
+                        rates.agreed(cluster.accountId, buyerId, want.fromS(), want.toS()));
+    }
+
+    /** Today's price of a lease's machines, at the lease's rate of VAT. */
+    long priceMicros(Cluster cluster, Lease lease) {
+        return DealRates.of(grid)
+                .forLeaseMicros(cluster.accountId, priceMicros(cluster, lease.model, lease.tier), lease);
+    }
+
+    /** The rate of VAT in the price of a match. Resold hours keep that of their first deal. */
+    Long taxBps(Match match) {
+        Lease resold = match.offer() != null && match.offer().order().isResale
+                ? match.offer().source()
+                : match.resold();
+        if (resold != null) {
+            return resold.taxBps;
+        }
+        return agreedRate(match.cluster(), match.want()).bps();
+    }
+
+    /** The price of a new lease without VAT. */
+    long netMicros(Cluster cluster, Want want, long priceMicros) {
+        return agreedRate(cluster, want).netMicros(priceMicros);
+    }
+
+    private TaxRate agreedRate(Cluster cluster, Want want) {
+        return DealRates.of(grid).agreed(cluster.accountId, want.purpose().accountId(), want.fromS(), want.toS());
+    }
+
+    /** The price of machines that replace those of a lease, at the lease's rate of VAT. */
+    long costMicros(Match match, Lease lease) {
+        return lease.atOwnRateMicros(match.priceMicros(), TaxRate.ofDeal(taxBps(match)));
+    }
+
+    /** A price keeps its net value when the venue's rate changes, if its provider's sales have that rate. */
+    private long listedMicros(Cluster cluster, String model, long setMicros) {
+        TaxRate now = venueRate();
+        TaxRate then = new TaxRate(cluster.priceTaxBps.getOrDefault(model, now.bps()));
+        return then.equals(now) || !now.equals(DealRates.of(grid).listed(cluster.accountId))
+                ? setMicros
+                : then.convertMicros(setMicros, now);
+    }
+
+    private TaxRate venueRate() {
+        return grid.taxRules.flat(grid.nowS()).included();
     }
 
     private long dynamicMicros(Cluster.Pool pool, long floorMicros, long indexMicros) {

@@ -94,9 +94,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
     /** What new buyers pay. */
     private long askedMicros(Lease lease) {
         Cluster cluster = grid.cluster(lease.clusterId);
-        return cluster.prices.containsKey(lease.model)
-                ? pricing.priceMicros(cluster, lease.model, lease.tier)
-                : lease.priceMicros();
+        return cluster.prices.containsKey(lease.model) ? pricing.priceMicros(cluster, lease) : lease.priceMicros();
     }
 
     private void announce(Lease lease, long fromS) {
@@ -117,17 +115,22 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
     }
 
     long priceMicros(Cluster cluster, String model, Tier tier, long firstMicros) {
-        return cluster.falls.containsKey(model)
-                        || cluster.runningOffers.stream().anyMatch(offer -> offer.priceMicros == firstMicros)
+        return isDiscounted(cluster, model, firstMicros)
                 ? Math.max(firstMicros, pricing.priceMicros(cluster, model, tier))
                 : firstMicros;
     }
 
+    private static boolean isDiscounted(Cluster cluster, String model, long priceMicros) {
+        return cluster.falls.containsKey(model)
+                || cluster.runningOffers.stream().anyMatch(offer -> offer.priceMicros == priceMicros);
+    }
+
     long priceMicros(Lease lease) {
         Cluster cluster = grid.cluster(lease.clusterId);
-        return lease.hasOfferPrice && cluster.prices.containsKey(lease.model)
-                ? Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier))
-                : priceMicros(cluster, lease.model, lease.tier, lease.priceMicros());
+        return (lease.hasOfferPrice || isDiscounted(cluster, lease.model, lease.priceMicros()))
+                        && cluster.prices.containsKey(lease.model)
+                ? Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease))
+                : lease.priceMicros();
     }
 
     void enable(Lease lease, Optional<Long> budgetMicros) {
@@ -155,9 +158,9 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
         } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
             renewal.priceMicros = priceMicros(lease);
         } else {
-            renewal.priceMicros = Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease.model, lease.tier));
+            renewal.priceMicros = Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease));
         }
-        renewal.budgetMicros = budgetMicros.orElseGet(() -> lease.valueMicros(lease.startS, lease.endS)
+        renewal.budgetMicros = budgetMicros.orElseGet(() -> lease.budgetedMicros()
                 + Amounts.valueMicros(
                         renewal.priceMicros,
                         lease.units,

@@ -192,13 +192,13 @@ public final class Repairs {
                         cluster -> canMove(lease, cluster)
                                 && grid.providers.serves(cluster, lease.holder())
                                 && (grid.providers.isAdmitted(cluster) || !grid.cardCredit.hasPaidFor(lease)))
-                .filter(match -> match.priceMicros() <= affordableMicros);
+                .filter(match -> matcher.pricing.costMicros(match, lease) <= affordableMicros);
         found.ifPresent(match -> {
             grid.note(
                     lease,
                     "a node failed with no spare left; bought in from " + match.cluster().name
                             + " at the seller's cost");
-            match.placements().forEach(placement -> placement.costMicros = match.priceMicros());
+            match.placements().forEach(placement -> placement.costMicros = matcher.pricing.costMicros(match, lease));
             move(lease, lease.current(grid.nowS()), match.placements());
             grid.announce(lease, ActivityKind.BOUGHT_IN);
         });

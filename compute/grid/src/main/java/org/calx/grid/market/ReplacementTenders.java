@@ -201,7 +201,8 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 .filter(isCancelled)
                 .mapToLong(month -> contract.gpus * (month.endS - month.startS) - month.resoldUnitS)
                 .sum();
-        long lossMicros = ContractValue.valueMicros(sign(tender) * (signed.priceMicros - contract.priceMicros), unitS);
+        long lossMicros =
+                ContractValue.valueMicros(sign(tender) * (signed.netPriceMicros() - contract.netPriceMicros()), unitS);
         long changeMicros = Math.min(Math.max(0, lossMicros) - Math.max(0, test.lossMicros), test.depositMicros);
         if (changeMicros < 0) {
             changeMicros = Math.min(0, changeMicros + unpaidMicros(contract, tender.accountId));

@@ -19,6 +19,7 @@ import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
@@ -27,6 +28,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Texts;
+import org.calx.service.internal.tax.TaxRate;
 import org.calx.service.method.ApiException;
 
 /** Takes buyers' tenders and providers' answers, and makes an accepted answer a contract. */
@@ -166,7 +168,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 ContractValue value = grid.contractValues.of(draft.get());
                 contracts.leases.checkLimits(
                         answer.providerId(),
-                        value.rentMicros(draft.get().months.getFirst())
+                        value.instalmentMicros(draft.get().months.getFirst())
                                 + FirmContracts.buyerDepositMicros(draft.get(), value));
             }
             return true;
@@ -270,15 +272,27 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         contract.productId = replaced.map(old -> old.productId).orElseGet(() -> grid.curves.productId(contract.model));
         contract.decayPpm = replaced.map(old -> old.decayPpm).orElseGet(() -> grid.curves.decayPpm(contract.model));
         contract.pricing = tender.terms.pricing();
-        contract.priceMicros = answer.priceMicros();
+
         contract.buyer = party(contract.accountId);
         contract.provider = party(tender.providerId(answer.providerId()));
         boolean isFixed = contract.pricing == ContractPricing.FIXED;
+        DealRates rates = DealRates.of(grid);
+        int providerId = contract.provider.accountId;
+        TaxRate rate = rates.agreed(
+                providerId,
+                contract.accountId,
+                tender.terms.startS(),
+                want(tender).toS());
+        contract.taxBps = rate.bps();
+        // A buyer's answer is its limit, so only a provider's is raised to the buyer's rate.
+        contract.priceMicros = isFixed && !tender.isSale
+                ? rates.listed(providerId).convertMicros(answer.priceMicros(), rate)
+                : answer.priceMicros();
         for (int index = 0; index < tender.terms.months(); index++) {
             FirmContract.Month month = new FirmContract.Month();
             month.startS = monthStartS(tender, index);
             month.endS = monthStartS(tender, index + 1);
-            month.priceMicros = isFixed ? answer.priceMicros() : null;
+            month.priceMicros = isFixed ? contract.priceMicros : null;
             contract.months.add(month);
         }
         ContractValue value = grid.contractValues.of(contract);
@@ -286,7 +300,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
             return Optional.empty();
         }
         contract.basisMicros = isFixed ? value.basisMicros().orElse(null) : Long.valueOf(answer.priceMicros());
-        contract.months.getFirst().priceMicros = value.priceMicros(contract.months.getFirst());
+        contract.months.getFirst().priceMicros = value.grossPriceMicros(contract.months.getFirst());
         if (!isFixed) {
             contract.indexPeriods = new IndexRent(grid.curves, contract).split();
         }

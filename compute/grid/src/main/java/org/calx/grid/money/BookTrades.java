@@ -2,6 +2,8 @@ package org.calx.grid.money;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.BookTrade;
 import org.calx.grid.api.Trading.CurveMonth;
 import org.calx.grid.api.Trading.GetBookTrades;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -48,6 +51,7 @@ public final class BookTrades {
             long startS,
             long endS,
             long priceMicros,
+            long netMicros,
             int buyer,
             int seller) {}
 
@@ -75,11 +79,12 @@ public final class BookTrades {
                 lease.startS,
                 lease.endS,
                 lease.priceMicros(),
+                DealRates.of(grid).evidenceMicros(lease, lease.priceMicros()),
                 lease.accountId,
                 lease.seller);
         grid.sql()
                 .update(
-                        "INSERT INTO book_trade VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+                        "INSERT INTO book_trade VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                         id,
                         row.timeS,
                         row.model,
@@ -92,7 +97,8 @@ public final class BookTrades {
                         row.buyer,
                         row.seller,
                         // Two accounts could resell the same hours to each other at any price, and at no cost.
-                        lease.origin == Lease.Origin.RESALE ? null : lease.id);
+                        lease.origin == Lease.Origin.RESALE ? null : lease.id,
+                        row.netMicros);
         BookTrade trade = view(row);
         grid.sql().afterCommit(() -> subscribers.accept(trade));
     }
@@ -146,7 +152,7 @@ public final class BookTrades {
                             cluster.region,
                             row.model,
                             Tier.STANDARD,
-                            Amounts.decimal(row.priceMicros),
+                            Amounts.decimal(row.netMicros),
                             BigDecimal.valueOf(row.gpus * (row.endS - row.startS) / Amounts.HOUR_S),
                             cluster.simulated);
                 })
@@ -189,7 +195,7 @@ public final class BookTrades {
                     / Amounts.HOUR_S;
             if (hours > 0) {
                 gpuHours += hours;
-                value = value.add(Amounts.decimal(row.priceMicros).multiply(BigDecimal.valueOf(hours)));
+                value = value.add(Amounts.decimal(row.netMicros).multiply(BigDecimal.valueOf(hours)));
                 clusters.add(row.clusterId);
             }
         }
@@ -254,8 +260,16 @@ public final class BookTrades {
                                 row.getLong("start_s"),
                                 row.getLong("end_s"),
                                 row.getLong("micros"),
+                                netMicros(row),
                                 row.getInt("buyer"),
                                 row.getInt("seller")),
                         arguments);
+    }
+
+    /** A trade of release 0.6 or earlier includes the venue's rate of its time. */
+    private long netMicros(ResultSet row) throws SQLException {
+        return row.getObject("net_micros") == null
+                ? grid.taxRules.flat(row.getLong("time_s")).included().netMicros(row.getLong("micros"))
+                : row.getLong("net_micros");
     }
 }

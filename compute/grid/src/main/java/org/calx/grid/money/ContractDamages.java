@@ -56,12 +56,14 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             return;
         }
         FirmContract.Month month = contract.monthOf(lease);
-        grid.changed(contract).addRecourse(ContractValue.valueMicros(month.priceMicros, lostUnitS));
+        grid.changed(contract).addRecourse(ContractValue.valueMicros(contract.netMicros(month.priceMicros), lostUnitS));
         // After a dispute, days are settled at once.
         long intervalS =
                 Math.min(lease.settledS - fromS, grid.settings.paymentIntervalS() + grid.settings.disputeWindowS());
         if (lostUnitS * LOSS_ALLOWED_ONE_IN > lease.units * intervalS) {
-            long minMicros = contract.isTendered() ? month.priceMicros * FirmContract.MIN_CREDIT_PERCENT / 100 : 0;
+            long minMicros = contract.isTendered()
+                    ? contract.netMicros(month.priceMicros) * FirmContract.MIN_CREDIT_PERCENT / 100
+                    : 0;
             long riseMicros = upheldRiseMicros.orElseGet(() -> riseMicros(contract, lease));
             credit(contract, lease, new Lease.Claim(fromS, lease.settledS, Math.max(minMicros, riseMicros)), lostUnitS);
         }
@@ -130,8 +132,12 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             lossMicros = contract.floatsFor(lease)
                     ? 0
                     : ContractValue.valueMicros(
-                            month.priceMicros - grid.contractValues.of(contract).replacementMicros(month), unitS);
+                            contract.netMicros(month.priceMicros)
+                                    - grid.contractValues.of(contract).replacementMicros(month),
+                            unitS);
         }
+        // A fee is taxed like rent.
+        lossMicros = lease.grossMicros(lossMicros);
         if (lease.origin == Lease.Origin.RESALE) {
             long costMicros = ContractValue.valueMicros(lease.placements.getFirst().costMicros, unitS);
             lossMicros = rentMicros - costMicros + feeMicros(lossMicros, costMicros);
@@ -173,7 +179,9 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             leaseDamages().compensateRest(lease, fromS);
         } else {
             long unitS = lease.units * (lease.endS - fromS);
-            grid.changed(contract).addRecourse(ContractValue.valueMicros(contract.monthOf(lease).priceMicros, unitS));
+            grid.changed(contract)
+                    .addRecourse(
+                            ContractValue.valueMicros(contract.netMicros(contract.monthOf(lease).priceMicros), unitS));
             credit(contract, lease, new Lease.Claim(fromS, lease.endS, riseMicros(contract, lease)), unitS);
         }
     }
@@ -195,7 +203,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     private void credit(FirmContract contract, Lease lease, Lease.Claim claim, long unitS) {
-        long priceMicros = contract.monthOf(lease).priceMicros;
+        long priceMicros = contract.netMicros(contract.monthOf(lease).priceMicros);
         Posting posting = escrow.journal()
                 .begin(GridEntryType.DAMAGES, contract)
                 .during(claim.fromS(), claim.toS(), unitS)

@@ -34,12 +34,12 @@ record Holders(Lease lease, long firstPriceMicros) {
         long paidMicros = firstPriceMicros;
         for (Lease.Reseller reseller : lease.resellers) {
             holders.add(new Holder(reseller.accountId, paidMicros));
-            paidMicros = reseller.priceMicros;
+            paidMicros = lease.netMicros(reseller.priceMicros);
         }
         if (lease.origin == Lease.Origin.RESALE) {
             holders.add(new Holder(lease.seller, paidMicros));
         }
-        holders.add(new Holder(lease.accountId, lease.priceMicros()));
+        holders.add(new Holder(lease.accountId, lease.netMicros(lease.priceMicros())));
         return holders;
     }
 }

@@ -89,7 +89,7 @@ record LeaseDamages(
 
     private void compensate(Lease lease, Lease.Claim claim, long unitS) {
         int providerId = firmOrigin(lease).orElseThrow().seller;
-        long priceMicros = providerPriceMicros(lease);
+        long priceMicros = lease.netMicros(providerPriceMicros(lease));
         Posting posting = journal.begin(GridEntryType.DAMAGES, lease)
                 .during(claim.fromS(), claim.toS(), unitS)
                 .billedAs(BillItem.credit(lease));

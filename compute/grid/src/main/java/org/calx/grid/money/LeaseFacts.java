@@ -185,8 +185,8 @@ public record LeaseFacts(Grid grid, Bills bills) {
                 long atS = Math.clamp(grid.nowS(), month.startS, month.endS);
                 long unitS = firm.gpus * (month.endS - month.startS) - month.resoldUnitS;
                 long pastUnitS = Math.min(unitS, firm.gpus * (atS - month.startS));
-                dueMicros += ContractValue.valueMicros(month.priceMicros, pastUnitS);
-                comingMicros += ContractValue.valueMicros(month.priceMicros, unitS - pastUnitS);
+                dueMicros += ContractValue.valueMicros(firm.netMicros(month.priceMicros), pastUnitS);
+                comingMicros += ContractValue.valueMicros(firm.netMicros(month.priceMicros), unitS - pastUnitS);
             }
         }
         if (firm.runOnS != 0 && !firm.hasUnpaidMonths()) {
@@ -201,28 +201,34 @@ public record LeaseFacts(Grid grid, Bills bills) {
     /** With recourse, the provider of a firm lease owes an investor the rent of all past hours, and of those that it has given up. */
     private long earnedMicros(Lease lease, Lease first) {
         int provider = first.seller;
-        long feesMicros = !lease.isOver()
-                ? 0
-                : grid.sql()
-                                .number(
-                                        "SELECT SUM(micros) FROM charge WHERE account = ? AND lease = ? AND seller = ? AND kind = 'FEE'",
-                                        lease.accountId,
-                                        lease.id,
-                                        provider)
-                        + Settlement.receivedFeeMicros(lease, provider);
+        long feesMicros = lease.isOver() ? feesMicros(lease, provider) : 0;
         if (first.isFirm) {
             return feesMicros
-                    + lease.undeliveredMicros
+                    + lease.outageMicros
+                    + lease.netMicros(lease.undeliveredMicros)
                     + rentMicros(
                             lease,
                             (placement, fromS, toS) -> bookedUnitS(placement, fromS, Math.min(toS, lease.settledS)));
         }
         return feesMicros
+                + lease.outageMicros
                 + rentMicros(
                         lease,
                         (placement, fromS, toS) -> grid.cluster(placement.clusterId).accountId == provider
                                 ? placement.usage.sum(fromS, Math.max(fromS, Math.min(toS, lease.settledS)))
                                 : 0);
+    }
+
+    private long feesMicros(Lease lease, int provider) {
+        String charged = lease.taxBps == null ? "c.micros" : "c.micros - COALESCE(t.micros, 0)";
+        long billedMicros = grid.sql()
+                .number(
+                        "SELECT SUM(" + charged + ") FROM charge c LEFT JOIN charge_tax t ON t.charge = c.id"
+                                + " WHERE account = ? AND lease = ? AND seller = ? AND kind = 'FEE'",
+                        lease.accountId,
+                        lease.id,
+                        provider);
+        return billedMicros + lease.netMicros(Settlement.receivedFeeMicros(lease, provider));
     }
 
     private long unpaidMicros(Lease lease, int provider) {
@@ -255,7 +261,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
                 total = Math.addExact(total, units.seconds(placement, term.getKey(), untilS) * priceMicros);
             }
         }
-        return total / Amounts.HOUR_S;
+        return lease.netMicros(total / Amounts.HOUR_S);
     }
 
     /** The billed unit-seconds; empty while some of the period's hours may still be billed. */

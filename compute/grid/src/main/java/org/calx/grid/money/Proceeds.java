@@ -24,12 +24,14 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
         boolean takesFees = grid.runtime.venue().venue().protocolVersion() >= ProtocolVersion.THIN_VENUE.number();
         boolean isReturned = isReturned(flow);
         Commission terms = takesFees && !isReturned ? Commission.of(grid.sql(), lease.contract()) : Commission.NONE;
-        long commissionMicros = terms.shareMicros(micros);
-        long taxMicros = book(sale, flow, micros, commissionMicros);
+        long baseMicros = sale.commissionBaseMicros(flow.payerId(), flow.payeeId(), micros);
+        long commissionMicros = terms.shareMicros(baseMicros);
+        long paidMicros = book(sale, flow, micros, commissionMicros);
+        long taxMicros = takeTax(flow, paidMicros, commissionMicros);
         long keptTaxMicros = Math.max(0, taxMicros);
         long returnedTaxMicros = Math.max(0, -taxMicros);
         long outageMicros = outageHours.take(flow.payeeId(), commissionMicros - returnedTaxMicros);
-        long ownMicros = micros - commissionMicros - keptTaxMicros;
+        long ownMicros = paidMicros - commissionMicros - keptTaxMicros;
         if (!isReturned || flow.payerId() == flow.payeeId()) {
             ownMicros = new SoldRents(grid, bills)
                     .divert(
@@ -52,35 +54,60 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
 
     /** Pays a release fee, which has no commission. */
     void payFee(Sale sale, Flow flow, Held from, long micros) {
-        long taxMicros = book(sale, flow, micros, 0);
+        long paidMicros = book(sale, flow, micros, 0);
+        long taxMicros = takeTax(flow, paidMicros, 0);
         long ownMicros = new SoldRents(grid, bills)
                 .divertProceeds(
                         flow.payeeId(),
                         lease.contract(),
-                        micros - taxMicros,
+                        paidMicros - taxMicros,
                         (investor, part) -> posting.pay(flow, Part.SOLD_RENT, from, investor, part));
         posting.pay(flow, from, ownMicros).pay(flow, Part.TAX, from, Commission.PAYEE_ID, taxMicros);
     }
 
     /** Claims a payment back from its payee. */
     void refund(Sale sale, Flow paid, long micros) {
-        book(sale, paid, -micros, 0);
-        posting.owe(paid.reversed(), micros);
+        if (isReturned(paid)) {
+            sale.addWithoutSupply(paid.payerId(), -micros);
+            posting.owe(paid.reversed(), micros);
+        } else {
+            posting.owe(
+                    paid.reversed(),
+                    sale.refund(paid.payerId(), paid.payeeId(), micros).micros());
+        }
     }
 
     /** What a seller adds to hours that it has sold at a loss. */
     Sale cover(long suppliedS) {
-        return Sale.offBill(grid, lease, lease.model + " rental: cover", suppliedS);
+        return Sale.offBill(grid, lease, lease.model + " rental: cover", suppliedS, lease.taxBps);
     }
 
-    /** Returns the tax to keep back from the payee; negative for what is returned to it out of the commission. */
+    /** Returns the amount at the lease's prices that a pocket can pay. */
+    long coveredMicros(Sale sale, Flow flow, Held from) {
+        return isReturned(flow) ? from.micros() : sale.coveredMicros(flow.payerId(), flow.payeeId(), from.micros());
+    }
+
+    /** Charges an amount at the lease's prices, and returns the part that held cash pays. Tax above the lease's rate is owed. */
     private long book(Sale sale, Flow flow, long micros, long commissionMicros) {
         if (isReturned(flow)) {
             sale.addWithoutSupply(flow.payerId(), micros);
-            return 0;
+            return micros;
         }
-        sale.add(flow.payerId(), flow.payeeId(), new Gross(micros), commissionMicros);
-        return new ProviderTax(grid).take(flow.payeeId(), commissionMicros, micros - commissionMicros);
+        Gross charge = sale.charge(flow.payerId(), flow.payeeId(), micros);
+        sale.add(flow.payerId(), flow.payeeId(), charge, commissionMicros);
+        long addedMicros = Math.max(0, charge.micros() - micros);
+        posting.owe(flow, Part.ADDED_TAX, flow.payeeId(), addedMicros);
+        if (addedMicros > 0 && flow.booking() == Flow.Booking.CHARGE) {
+            grid.changed(lease).countAddedTax(addedMicros);
+        }
+        return charge.micros() - addedMicros;
+    }
+
+    /** Returns the tax to keep back from the payee; negative for what is returned to it out of the commission. */
+    private long takeTax(Flow flow, long paidMicros, long commissionMicros) {
+        return isReturned(flow)
+                ? 0
+                : new ProviderTax(grid).take(flow.payeeId(), commissionMicros, paidMicros - commissionMicros);
     }
 
     /** Card money for a related provider goes back to the buyer, so there is no payment to take a share of. */

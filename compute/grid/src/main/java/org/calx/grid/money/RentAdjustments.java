@@ -53,7 +53,7 @@ record RentAdjustments(
                     || rent.isFinal(period)
                             && parts.open().allMatch(lease -> lease.settledS >= Math.min(lease.endS, period.endS))) {
                 period.priceMicros = rent.priceMicros(period);
-                pay(transactions.changed(contract), period, rent.amountMicros(period));
+                pay(transactions.changed(contract), period, contract.grossMicros(rent.amountMicros(period)));
             }
         }
         return rent.pending().findAny().isPresent();
@@ -69,11 +69,18 @@ record RentAdjustments(
                 .billedAs(item);
         Flow flow = ContractDamages.flow(contract, PaymentCause.Purpose.CORRECTION, micros > 0);
         int providerId = contract.provider.accountId;
-        item.sale().add(contract.accountId, providerId, new Gross(micros), 0);
+        Gross charge;
+        if (micros > 0) {
+            charge = item.sale().charge(contract.accountId, providerId, micros);
+            item.sale().add(contract.accountId, providerId, charge, 0);
+        } else {
+            charge = item.sale().refund(contract.accountId, providerId, -micros);
+        }
         // Only held cash pays the venue. Any other tax is kept back from the provider's next rent.
-        long taxMicros = providerTax.take(providerId, 0, Math.min(micros, contract.buyer.heldMicros));
+        long taxMicros =
+                providerTax.take(providerId, 0, micros > 0 ? Math.min(charge.micros(), contract.buyer.heldMicros) : 0);
         damages.pay(posting, contract, flow, Posting.Part.TAX, Commission.PAYEE_ID, taxMicros);
-        damages.pay(posting, contract, flow, Posting.Part.OWN, flow.payeeId(), Math.abs(micros) - taxMicros);
+        damages.pay(posting, contract, flow, Posting.Part.OWN, flow.payeeId(), charge.micros() - taxMicros);
         posting.post();
     }
 }

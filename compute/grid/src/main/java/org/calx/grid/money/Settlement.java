@@ -22,6 +22,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.service.internal.tax.TaxRate;
 
 /** Pays for usage once its dispute window has passed, and returns what is left of a lease's money. */
 public final class Settlement {
@@ -131,14 +132,24 @@ public final class Settlement {
         // Each route is brought to its total, as far as the cash that is held for it goes.
         Shares.totalsMicros(lease).forEach((route, totalMicros) -> {
             Held from = pocket(lease, route);
-            long micros = Math.min(totalMicros - lease.paidMicros.getOrDefault(route.key(), 0L), from.micros());
+            Sale sale = route.payer() == Shares.BUYER ? item.sale() : proceeds.cover(suppliedS);
+            Flow flow = flow(isUsage ? Purpose.USAGE : Purpose.CORRECTION, route, from);
+            long maxMicros = proceeds.coveredMicros(sale, flow, from);
+            long micros = Math.min(totalMicros - lease.paidMicros.getOrDefault(route.key(), 0L), maxMicros);
             if (micros != 0) {
                 money.countPaid(lease, route.key(), micros);
-                Sale sale = route.payer() == Shares.BUYER ? item.sale() : proceeds.cover(suppliedS);
-                proceeds.payUsage(sale, flow(isUsage ? Purpose.USAGE : Purpose.CORRECTION, route, from), from, micros);
+                proceeds.payUsage(sale, flow, from, micros);
             }
         });
         posting.post();
+        // VAT that was held and not charged returns now. A preempted lease needs its cash for the time that it resumes.
+        if (isUsage
+                && lease.isLive()
+                && lease.preemptedS == 0
+                && unitS > 0
+                && item.sale().maxBps() < TaxRate.ofDeal(lease.taxBps).bps()) {
+            releaseSurplus(lease);
+        }
         long lostUnitS = isUsage ? lostUnitS(lease, fromS, unitS) : -unitS;
         grid.providers.record(lease, fromS, record -> {
             record.deliveredUnitS += unitS;
@@ -189,7 +200,7 @@ public final class Settlement {
         }
         long allowedUnitS = lease.units * (lease.endS - lease.startS) / LOSS_ALLOWED_ONE_IN;
         long creditMicros = Math.max(0, lostUnitS - allowedUnitS)
-                * lease.pricesMicros.firstEntry().getValue()
+                * lease.netMicros(lease.pricesMicros.firstEntry().getValue())
                 / Amounts.HOUR_S;
         long paidMicros = lease.paidMicros.getOrDefault(CREDIT_KEY + lease.accountId, 0L);
         return Math.clamp(creditMicros - paidMicros, 0, freeCoverMicros(lease));

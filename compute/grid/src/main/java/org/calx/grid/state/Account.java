@@ -42,6 +42,9 @@ public final class Account extends Document {
     /** When an operator must pay what is left of {@link #outageDueMicros}. */
     public long outageDueS;
 
+    /** The references of the bank transfers with which the venue has paid it VAT. */
+    public Set<String> taxTransfers = new TreeSet<>();
+
     /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
     public boolean hasContractClaims;
 

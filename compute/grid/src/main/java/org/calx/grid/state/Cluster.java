@@ -29,6 +29,9 @@ public final class Cluster extends Document {
     /** By model, in upper case. */
     public Map<String, Price> prices = new TreeMap<>();
 
+    /** The venue's rate of VAT when each model's price was set, in hundredths of a percent; absent if it had none. */
+    public Map<String, Long> priceTaxBps = new TreeMap<>();
+
     /** What its agent last said that jobs may use; nothing for an agent that does not say. */
     public Set<String> features = new TreeSet<>();
 

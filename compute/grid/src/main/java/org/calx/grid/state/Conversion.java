@@ -17,6 +17,9 @@ public final class Conversion extends Document {
     public long indexMicros;
     public long basisMicros;
 
+    /** The rate of VAT that its lease's price adds to index and basis, in hundredths of a percent; null for a deal of release 0.6 or earlier. */
+    public Long taxBps;
+
     /** The mean price of the futures that the buyer closes; null if it has none. */
     public Long buyerHedgeMicros;
 

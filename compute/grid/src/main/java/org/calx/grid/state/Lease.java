@@ -25,6 +25,7 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.model.RejectReason;
+import org.calx.service.internal.tax.TaxRate;
 
 /**
  * Machines that an account has rented, and the money for them. The account is the buyer.
@@ -67,6 +68,15 @@ public final class Lease extends Document {
 
     /** The buyer's price from each time on; an extension adds an entry. */
     public TreeMap<Long, Long> pricesMicros = new TreeMap<>();
+
+    /** The rate of VAT that its prices include, in hundredths of a percent; null for a deal of release 0.6 or earlier. */
+    public Long taxBps;
+
+    /** The VAT that its buyer has been charged beyond what its prices include. */
+    public long addedTaxMicros;
+
+    /** The net rent that the venue pays for hours that ran on during an outage. */
+    public long outageMicros;
 
     public List<Placement> placements = new ArrayList<>();
     public List<Note> notes = new ArrayList<>();
@@ -378,6 +388,31 @@ public final class Lease extends Document {
         return pricesMicros.lastEntry().getValue();
     }
 
+    /** Returns one of its prices or amounts without VAT. */
+    public long netMicros(long grossMicros) {
+        return TaxRate.ofDeal(taxBps).netMicros(grossMicros);
+    }
+
+    /** Returns a net price or amount with the VAT that its prices include. */
+    public long grossMicros(long netMicros) {
+        return TaxRate.ofDeal(taxBps).grossMicros(netMicros);
+    }
+
+    /** Converts a price that includes some rate of VAT to the rate of its own prices. */
+    public long atOwnRateMicros(long priceMicros, TaxRate included) {
+        return taxBps == null ? priceMicros : included.convertMicros(priceMicros, new TaxRate(taxBps));
+    }
+
+    /** Fixes the rate of VAT in a new lease's prices; null for a part of a deal that has none. */
+    public void includeTax(Long bps) {
+        taxBps = bps;
+    }
+
+    /** What all its hours count against a budget. */
+    public long budgetedMicros() {
+        return valueMicros(startS, endS) + addedTaxMicros;
+    }
+
     /** The most that an interval can cost the buyer, rounded up. */
     public long valueMicros(long fromS, long toS) {
         long value = 0;
@@ -457,7 +492,7 @@ public final class Lease extends Document {
 
     /** What it may still hold for renewals. */
     public long budgetLeftMicros() {
-        return renewal == null || isOver() ? 0 : Math.max(0, renewal.budgetMicros - valueMicros(startS, endS));
+        return renewal == null || isOver() ? 0 : Math.max(0, renewal.budgetMicros - budgetedMicros());
     }
 
     /** How much time its budget can still add. */
@@ -780,6 +815,16 @@ public final class Lease extends Document {
     /** Starts its idle time again. */
     public void markUsed(long nowS) {
         usedS = nowS;
+    }
+
+    /** Counts VAT that its buyer is charged beyond what its prices include. */
+    public void countAddedTax(long micros) {
+        addedTaxMicros += micros;
+    }
+
+    /** Counts net rent that the venue pays for hours during an outage. */
+    public void countOutageRent(long micros) {
+        outageMicros += micros;
     }
 
     /** Counts energy for which certificates were retired. */

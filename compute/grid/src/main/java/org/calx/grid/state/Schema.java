@@ -153,7 +153,8 @@ public final class Schema {
             Papers.SERIES_MIGRATION,
             Owners.MIGRATION + Unclaimed.MIGRATION,
             CardJournal.MIGRATION,
-            RentTax.MIGRATION);
+            RentTax.MIGRATION,
+            "ALTER TABLE book_trade ADD COLUMN net_micros BIGINT;");
 
     private Schema() {}
 }

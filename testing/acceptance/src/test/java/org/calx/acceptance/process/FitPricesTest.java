@@ -5,65 +5,36 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import org.agrona.CloseHelper;
 import org.calx.acceptance.process.InstalledVenue.Client;
 import org.calx.grid.cli.PledgeCommands;
 import org.calx.grid.cli.Terminal;
-import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.SimulatedCluster;
-import org.calx.grid.protocol.Enrolment.GradeClass;
-import org.calx.grid.protocol.Enrolment.Price;
-import org.calx.index.input.ObservationCsv;
-import org.calx.index.print.PrintLog;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Ways to a wrong price, on the venue of {@code calx init} under {@code calx up}, with simulated prices and machines. Six clouds list
  * H100 at 2.50, and a seventh keeps raising its price and relisting. H200 is fixed by hand.
  */
 @Tag("long")
-class FitPricesTest {
-    private static final LocalDate FIRST = LocalDate.of(2026, 8, 31);
+class FitPricesTest extends PriceStoryBase {
     private static final String PUSHED = "'instrument_name': 'H100-30OCT26'";
     private static final String HEDGED = "'instrument_name': 'H100-30SEP26'";
     private static final String QUOTED = "'instrument_name': 'H200-30OCT26'";
 
-    @TempDir
-    Path folder;
-
-    private final List<SimulatedCluster> clusters = new ArrayList<>();
-    private final List<Client> customers = new ArrayList<>();
-    private InstalledVenue venue;
-    private HttpRpc agents;
     private Client lab;
-    private int accounts;
-
-    @AfterEach
-    void stop() {
-        CloseHelper.closeAll(agents, venue);
-    }
 
     @Test
     void onlyRealRentsAndFixingsMoveMoney() throws IOException {
@@ -73,9 +44,9 @@ class FitPricesTest {
         venue.up();
         agents = new HttpRpc(venue.url());
         lab = customer();
-        Client provider = provider();
-        provider();
-        provider();
+        Client provider = provider("3.90");
+        provider("3.90");
+        provider("3.90");
         moveTo(0, "09:30");
 
         aCallAndAPutKeepParity(provider);
@@ -234,92 +205,11 @@ class FitPricesTest {
         venue.succeed("index verify " + folder.resolve("v/index/out"));
     }
 
-    private String prints() {
-        try {
-            return Files.readString(folder.resolve("v/index/out").resolve(PrintLog.FILE));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    private void writePrices() throws IOException {
-        List<String> lines = new ArrayList<>(List.of(ObservationCsv.HEADER));
-        for (int day = 0; day <= 32; day++) {
-            for (int cloud = 0; cloud < 7; cloud++) {
-                int step = cloud == 0 ? day : 0;
-                boolean hasRisen = day == 32 && cloud >= 5;
-                lines.add("%s,list,c%d,,US,H100,%d,on-demand,USD,gpu-hour,%s,,direct,0"
-                        .formatted(
-                                FIRST.plusDays(day - 30),
-                                cloud,
-                                1 + step / 3,
-                                hasRisen ? 2.75 : List.of(2.5, 2.8, 3.14).get(step % 3)));
-            }
-        }
-        Files.write(Files.createDirectories(folder.resolve("v/prices")).resolve("lists.csv"), lines);
-    }
-
-    private Client customer() {
-        venue.operate("account open --name customer" + ++accounts);
-        venue.operate("deposit --amount 3000000 --currency USD --account " + accounts);
-        Client client = venue.client(accounts, "read,trade,provider,withdraw,manage");
-        call(
-                client,
-                "private/calx.set_allowance",
-                "'currency': 'USD', 'amount': 9000000, 'agent_id': %s",
-                call(client, "public/grid.get_info", "").get("agent_id"));
-        customers.add(client);
-        return client;
-    }
-
-    private Client provider() {
-        Client owner = customer();
-        // The stand-in joins as a real cluster, because simulated machines reach no real fixing.
-        SimulatedCluster cluster = new SimulatedCluster(
-                new AgentClient((method, params) -> agents.call(
-                        method, params.has("simulated") ? ((ObjectNode) params).put("simulated", false) : params)),
-                ("secret" + accounts).repeat(5));
-        cluster.join(
-                call(owner, "private/grid.create_join_token", "").get("token").asString(), "cluster" + accounts, "DE");
-        cluster.offer(
-                8, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal("3.90"), false, Optional.empty(), 0));
-        clusters.add(cluster);
-        return owner;
-    }
-
-    private void approve(Client officer, int account) {
-        Client applicant = customers.get(account - 1);
-        call(applicant, "private/supervision.submit_application", """
-                'application': {'name': 'Customer%d Simulated', 'company': false, 'country': 'DE', 'birth_date': '1980-01-01',
-                'identifier': 'P%<d', 'owners': [], 'bank_accounts': ['1000000%<d'], 'risk_disclosure_accepted': true,
-                'experience_years': 5, 'can_bear_losses': true}""", account);
-        call(
-                applicant,
-                "private/supervision.add_document",
-                "'kind': 'identity', 'content': '%s'",
-                Base64.getEncoder().encodeToString("%PDF-1.4 simulated".getBytes(StandardCharsets.UTF_8)));
-        call(
-                officer,
-                "private/supervision.decide_application",
-                "'account_id': %d, 'revision': %s, 'state': 'approved', 'reason': 'reviewed'",
-                account,
-                call(applicant, "private/supervision.complete_application", "").get("revision"));
-    }
-
-    private void moveTo(int day, String time) {
-        venue.operate("clock --hold --wait --set " + FIRST.plusDays(day) + "T" + time + ":00Z");
-        clusters.forEach(SimulatedCluster::tick);
-    }
-
     private double ticker(String instrument, String field) {
         return call(lab, "public/ticker", instrument).path(field).asDouble(0);
     }
 
     private JsonNode tracking() {
         return call(lab, "public/analytics.get_tracking", "'product': 'H100'");
-    }
-
-    private static JsonNode call(Client client, String method, String fields, Object... values) {
-        return client.post(method, "{" + fields.formatted(values).replace('\'', '"') + "}");
     }
 }

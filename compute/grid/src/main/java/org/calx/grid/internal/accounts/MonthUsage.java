@@ -27,7 +27,8 @@ public record MonthUsage(
         Table<Lease> leases,
         Table<Conversion> conversions) {
     private static final String CHARGES = """
-            SELECT model, SUM(unit_s), SUM(micros), all_in_micros, kind FROM charge LEFT JOIN traded_lease USING (lease)
+            SELECT model, SUM(unit_s), SUM(c.micros - COALESCE(t.micros, 0)), all_in_micros, kind, SUM(c.micros)
+            FROM charge c LEFT JOIN traded_lease USING (lease) LEFT JOIN charge_tax t ON t.charge = c.id
             WHERE account = ? AND booked_s >= ? GROUP BY model, all_in_micros, kind""";
 
     private static final String CONVERSIONS = "SELECT id FROM conversion WHERE account = ? OR counterparty = ?";
@@ -66,11 +67,11 @@ public record MonthUsage(
                         CHARGES,
                         row -> {
                             long unitS = row.getLong(2);
-                            long micros = row.getLong(3);
+                            long netMicros = row.getLong(3);
                             long gainMicros = row.getObject(4) == null || unitS == 0
                                     ? 0
-                                    : micros - ContractValue.valueMicros(row.getLong(4), unitS);
-                            return Map.entry(row.getString(1), new Sum(unitS, micros, -gainMicros));
+                                    : netMicros - ContractValue.valueMicros(row.getLong(4), unitS);
+                            return Map.entry(row.getString(1), new Sum(unitS, row.getLong(6), -gainMicros));
                         },
                         accountId,
                         month.atDay(1).atStartOfDay().toEpochSecond(ZoneOffset.UTC))

@@ -13,6 +13,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Settings;
 import org.calx.grid.state.Table;
+import org.calx.service.internal.tax.TaxRate;
 
 /** The terms of a firm contract, or of its draft, as both parties read them. */
 public record Confirmation(
@@ -30,6 +31,7 @@ public record Confirmation(
     public String text() {
         return machines()
                 + price()
+                + tax()
                 + adjustment()
                 + commission()
                 + payment()
@@ -59,8 +61,19 @@ public record Confirmation(
                 isFixed ? words.fixedPrice() : words.indexPrice(),
                 isFixed ? amount(contract.priceMicros) : basis(contract.priceMicros),
                 currency,
-                Amounts.decimal(value.rentMicros(_ -> true) + value.resoldMicros(_ -> true)),
+                Amounts.decimal(value.totalMicros()),
                 currency);
+    }
+
+    private String tax() {
+        TaxRate rate = TaxRate.ofDeal(contract.taxBps);
+        return rate.bps() == 0
+                ? ""
+                : format(
+                        words.tax(),
+                        rate.percent().toPlainString(),
+                        Amounts.decimal(rate.netMicros(value.totalMicros())),
+                        settings.currency().name());
     }
 
     private String adjustment() {

@@ -62,6 +62,7 @@ public record ContractRules(Grid grid) {
                 .orElse(0);
         contract.gpus = converted.units;
         contract.priceMicros = converted.priceMicros();
+        contract.taxBps = converted.taxBps;
         contract.basisMicros = conversion.basisMicros;
         contract.provider.depositPercent = conversion.depositPercent;
         FirmContract.Month month = new FirmContract.Month();

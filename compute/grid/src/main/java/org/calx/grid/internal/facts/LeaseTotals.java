@@ -53,7 +53,8 @@ public final class LeaseTotals {
         transactions
                 .sql()
                 .query(
-                        "SELECT model, MIN(from_s), SUM(unit_s), SUM(micros) FROM charge WHERE account = ? AND booked_s >= ?"
+                        "SELECT model, MIN(from_s), SUM(unit_s), SUM(c.micros - COALESCE(t.micros, 0))"
+                                + " FROM charge c LEFT JOIN charge_tax t ON t.charge = c.id WHERE account = ? AND booked_s >= ?"
                                 + " GROUP BY model, from_s / " + DAY_S,
                         row -> add(row.getString(1), row.getLong(2), true, row.getLong(3), row.getLong(4), 0, 0),
                         accountId,
@@ -66,7 +67,7 @@ public final class LeaseTotals {
                         sign(lease, accountId) * lease.units,
                         lease.startS,
                         lease.endS,
-                        (fromS, toS) -> sign(lease, accountId) * lease.valueMicros(fromS, toS));
+                        (fromS, toS) -> sign(lease, accountId) * lease.netMicros(lease.valueMicros(fromS, toS)));
             }
         }
         contracts.open().stream()
@@ -97,7 +98,9 @@ public final class LeaseTotals {
                         sign * contract.gpus,
                         month.startS,
                         month.endS,
-                        (fromS, toS) -> sign * Amounts.valueMicros(month.priceMicros, contract.gpus, toS - fromS));
+                        (fromS, toS) -> sign
+                                * Amounts.valueMicros(
+                                        contract.netMicros(month.priceMicros), contract.gpus, toS - fromS));
             }
         }
     }
@@ -119,7 +122,7 @@ public final class LeaseTotals {
                     0,
                     0,
                     gpuS,
-                    ContractValue.valueMicros(month.priceMicros - contract.basisMicros, gpuS));
+                    ContractValue.valueMicros(contract.netMicros(month.priceMicros) - contract.basisMicros, gpuS));
         }
     }
 

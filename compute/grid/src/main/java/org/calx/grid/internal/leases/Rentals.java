@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -157,7 +158,8 @@ public record Rentals(Grid grid) {
                 agreement,
                 lease,
                 priceMicros,
-                lease.usedUnitS(lease.startS, endS) - creditedMicros(lease) * Amounts.HOUR_S / priceMicros);
+                lease.usedUnitS(lease.startS, endS)
+                        - lease.grossMicros(creditedMicros(lease)) * Amounts.HOUR_S / priceMicros);
     }
 
     private static long lengthS(Agreement agreement, Lease lease) {
@@ -175,7 +177,7 @@ public record Rentals(Grid grid) {
                 lease.model,
                 term(lease.tier, lease.startS - agreement.agreedS(), lengthS(agreement, lease)),
                 grid.settings.currency().name(),
-                priceMicros,
+                DealRates.of(grid).evidenceMicros(lease, priceMicros),
                 gpuS,
                 cluster.simulated);
     }

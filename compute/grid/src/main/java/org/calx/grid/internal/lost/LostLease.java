@@ -20,6 +20,9 @@ public final class LostLease {
     /** The price of a unit-hour from each time on. */
     public TreeMap<Long, Long> pricesMicros = new TreeMap<>();
 
+    /** The rate of VAT in its prices, in hundredths of a percent; null if the log names none. */
+    public Long taxBps;
+
     /** Each hold of its rent. */
     public List<Long> holdsMicros = new ArrayList<>();
 

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.util.Optional;
+import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.Owners;
@@ -31,6 +32,8 @@ public record LostLeases(Grid grid) {
     /** Lease, and the time from which other hours pay for it. */
     private static final String DRAW_NOTE = "draw";
 
+    private static final String TAX_NOTE = "tax_rate";
+
     /** An agent can invent leases. */
     private static final int MAX_OPEN_PER_CLUSTER = 1_000;
 
@@ -43,6 +46,11 @@ public record LostLeases(Grid grid) {
     /** Takes the notes that the store has lost. Call it when the service is created. */
     public void declare() {
         grid.runtime.recovery().onLostNote(RENT_NOTE, (_, note) -> onRent(note));
+        grid.runtime.recovery().onLostNote(TAX_NOTE, (_, note) -> find(note.number(1))
+                .ifPresent(lost -> {
+                    lost.taxBps = note.number(2);
+                    report(lost);
+                }));
         grid.runtime.recovery().onLostNote(DRAW_NOTE, (_, note) -> Optional.ofNullable(grid.leases.get(note.number(1)))
                 .ifPresent(lease -> lease.use.lostEndS = Math.min(lease.use.lostEndS, note.number(2))));
         grid.runtime.recovery().onLostNote(FEE_NOTE, (_, note) -> find(note.number(1))
@@ -73,6 +81,9 @@ public record LostLeases(Grid grid) {
                             lease.tier.name(),
                             lease.grade.name(),
                             lease.model);
+            if (grid.vat.isPresent() && lease.taxBps != null && lease.state == LeaseState.PENDING) {
+                grid.runtime.recovery().note(grid.sql(), TAX_NOTE, lease.id, lease.taxBps);
+            }
         }
     }
 

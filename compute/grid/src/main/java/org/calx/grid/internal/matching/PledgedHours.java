@@ -51,8 +51,9 @@ public record PledgedHours(GridClock clock, Table<Account> accounts, Table<Node>
         if (contract != null) {
             return contractValues.of(contract).unpaidPriceMicros();
         }
-        return Objects.requireNonNullElseGet(
-                booking.costMicros, () -> meanPriceMicros(lease, Math.max(booking.fromS, lease.settledS), booking.toS));
+        return lease.netMicros(Objects.requireNonNullElseGet(
+                booking.costMicros,
+                () -> meanPriceMicros(lease, Math.max(booking.fromS, lease.settledS), booking.toS)));
     }
 
     /** An extension has its own price. */
@@ -95,7 +96,7 @@ public record PledgedHours(GridClock clock, Table<Account> accounts, Table<Node>
      *
      * @throws ApiException if a loan leaves no room for it
      */
-    public void requireLettable(Match match) {
+    public void requireLettable(Match match, long priceMicros) {
         Want want = match.want();
         if (!isLimited(want)) {
             return;
@@ -104,7 +105,7 @@ public record PledgedHours(GridClock clock, Table<Account> accounts, Table<Node>
         for (Placement placement : match.placements()) {
             Placement added = Placement.on(placement.node, placement.units, want.fromS(), want.toS());
             added.draws = placement.draws;
-            if (!take(leftMicros, added, match.priceMicros())) {
+            if (!take(leftMicros, added, priceMicros)) {
                 throw rejection();
             }
         }

@@ -229,7 +229,7 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods, AccountNa
                 (caller, request) -> {
                     Lease lease = grid.leases.owned(caller.accountId(), request.leaseId());
                     return new WholePrices(grid, caller.accountId())
-                            .addTo(service.leases.quoteExtensionTerms(lease, request));
+                            .addTo(service.leases.quoteExtensionTerms(lease, request), lease.taxBps);
                 });
         methods.inMemory(
                 list(

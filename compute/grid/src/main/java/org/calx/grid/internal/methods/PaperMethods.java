@@ -87,6 +87,14 @@ public record PaperMethods(GridService service, ServiceMethods<Grid> methods, Ac
                         new ProviderTax.OwedTax(1, BigDecimal.TEN)),
                 (grid, _, _) -> new ProviderTax(grid).owed());
         methods.stored(
+                command(
+                        "record_provider_tax",
+                        Access.OPERATOR,
+                        "Records VAT that the venue pays a provider by bank, so that it is not set off too.",
+                        new ProviderTax.TaxTransfer(1, BigDecimal.TEN, "VAT 2027-01"),
+                        new ProviderTax.OwedTax(1, BigDecimal.ZERO)),
+                (grid, _, transfer) -> new ProviderTax(grid).record(transfer));
+        methods.stored(
                 query(
                         "get_whole_price",
                         Access.READ,

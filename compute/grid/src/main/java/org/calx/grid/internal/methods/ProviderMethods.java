@@ -112,8 +112,11 @@ record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceM
     }
 
     private Quoted.Quote bestMatch(Caller caller, Sizing.Demand asked) {
-        Quoted.Quote quote =
-                matcher.quoteTerms(caller.accountId(), asked.demand(), Shape.of(asked.minimum()), asked.providerId());
-        return new WholePrices(grid, caller.accountId()).addTo(quote);
+        return matcher.quoteTerms(
+                caller.accountId(),
+                asked.demand(),
+                Shape.of(asked.minimum()),
+                asked.providerId(),
+                new WholePrices(grid, caller.accountId())::addTo);
     }
 }

@@ -164,7 +164,7 @@ record SellerMethods(GridService service, ServiceMethods<Grid> methods) {
                         "Lists the leases that the account has sold, and their resold parts.",
                         PAGING,
                         LEASES),
-                (caller, paging) -> service.page(service.resales.sales(caller.accountId(), paging), paging));
+                (caller, paging) -> service.sales(caller.accountId(), paging));
     }
 
     private void terms() {

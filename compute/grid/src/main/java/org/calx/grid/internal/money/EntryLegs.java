@@ -165,7 +165,7 @@ final class EntryLegs {
     private static Purpose shownAs(Posting.Transfer line) {
         return switch (line.part()) {
             case COMMISSION, OUTAGE -> Purpose.COMMISSION;
-            case TAX, RETURNED_TAX -> Purpose.TAX;
+            case TAX, ADDED_TAX, RETURNED_TAX -> Purpose.TAX;
             default -> line.flow().purpose();
         };
     }

@@ -117,6 +117,7 @@ public final class GridJournal {
                 .requestHold(
                         deal,
                         holdType(deal, purpose).word(),
+                        to.period(),
                         cardAccountId.orElse(to.accountId()),
                         micros,
                         new Journal.Label(subject, PaymentCause.describe(purpose, deal, Period.NONE)));
@@ -126,6 +127,7 @@ public final class GridJournal {
     public void confirmHold(Purpose purpose, Held to, long micros) {
         DealId deal = to.pocket().deal();
         begin(holdType(deal, purpose), deal)
+                .during(to.period())
                 .hold(purpose, to.accountId(), to, micros)
                 .post();
     }

@@ -14,6 +14,7 @@ import org.calx.grid.state.Document;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.service.internal.journal.DealId;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.journal.Pocket;
 
 /**
@@ -192,5 +193,27 @@ public final class Held {
 
     void add(long micros) {
         change.accept(micros);
+    }
+
+    /** Returns the hours that a hold for this pocket is for, while it waits for its answer. A bond has none. */
+    public Period period() {
+        return switch (documents().isEmpty() ? null : documents().getFirst()) {
+            case Lease lease when lease.pendingEndS > 0 -> new Period(lease.endS, lease.pendingEndS, 0);
+            case Lease lease -> new Period(Math.min(lease.settledS, lease.endS), lease.endS, 0);
+            case Order order -> new Period(order.window.startS(), order.window.endS(), 0);
+            case Conversion conversion -> new Period(conversion.startS, conversion.endS, 0);
+            case FirmContract contract -> period(contract);
+            case null, default -> Period.NONE;
+        };
+    }
+
+    /** An instalment is for its month, and security for the whole term. */
+    private Period period(FirmContract contract) {
+        boolean isInstalment = accountId() == contract.accountId && contract.buyer.pendingRentMicros > 0;
+        return contract.months.stream()
+                .filter(month -> isInstalment && month.isUnpaid())
+                .findFirst()
+                .map(month -> new Period(month.startS, month.endS, 0))
+                .orElse(new Period(contract.months.getFirst().startS, contract.months.getLast().endS, 0));
     }
 }

@@ -25,6 +25,7 @@ public record LeaseMoney(Transactions transactions, GridClock clock, Customers c
     public void finishHold(Lease lease, int accountId, long micros) {
         transactions.changed(lease).pendingMicros = 0;
         journal.begin(GridEntryType.RENT_HOLD, lease)
+                .during(Held.rent(lease).period())
                 .hold(Purpose.RENT, accountId, Held.rent(lease), micros)
                 .post();
     }

@@ -10,6 +10,7 @@ import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.ModelCurve;
+import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
@@ -18,11 +19,17 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.model.Currency;
 import org.calx.service.Outage;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.tax.PaperSeries;
+import org.calx.service.internal.tax.TaxEntry;
+import org.calx.service.internal.tax.TaxLedger;
+import org.calx.service.internal.tax.TaxRules;
+import org.calx.service.internal.tax.TaxTerms;
 
 /**
  * Makes the venue pay for hours that a machine delivered after a release or a preemption, because an outage kept that from its agent.
@@ -36,6 +43,14 @@ public record OutageHours(Grid grid, GridJournal journal) {
 
     /** After this time, an operator must pay what commissions have not covered. */
     private static final long MAX_WAIT_S = Duration.ofDays(7).toSeconds();
+
+    /** The max net price of a GPU-hour whose model has no curve, in dollars or euros. */
+    private static final long MAX_PRICE_MICROS = 5 * Currency.MICROS;
+
+    private static final long MAX_YUAN_PRICE_MICROS = 35 * Currency.MICROS;
+
+    /** So many cores have the max price of one GPU. */
+    private static final int CORES_PER_GPU = 100;
 
     /** Lists overdue debts as open items. Call it when the service is created. */
     public void declare() {
@@ -125,7 +140,9 @@ public record OutageHours(Grid grid, GridJournal journal) {
         grid.changed(lease);
         cut.compensatedS = toS;
         grid.changed(node).compensatedUnits.add(fromS, toS, (int) Math.ceilDiv(unitS, toS - fromS));
-        long micros = ContractValue.valueMicros(priceMicros(lease, cut, fromS, toS), unitS);
+        long netMicros = ContractValue.valueMicros(priceMicros(lease, cut, fromS, toS), unitS);
+        lease.countOutageRent(netMicros);
+        long micros = buy(lease, cut.payee, fromS, unitS, netMicros);
         Account provider = grid.changed(grid.account(cut.payee));
         if (provider.outageDueMicros == 0) {
             provider.outageDueS = grid.nowS() + MAX_WAIT_S;
@@ -160,11 +177,35 @@ public record OutageHours(Grid grid, GridJournal journal) {
         });
     }
 
-    /** The provider's own price, up to the curve, since two friends can agree on any price. */
+    /** Books the hours on the provider's self-billed invoice, if the venue has a role, and returns their rent with its VAT. */
+    private long buy(Lease lease, int providerId, long suppliedS, long unitS, long netMicros) {
+        TaxRules rules = grid.taxRules;
+        if (rules.role().isEmpty()) {
+            return netMicros;
+        }
+        TaxTerms terms = rules.purchase(DealRates.of(grid).details(providerId), suppliedS);
+        long micros = terms.included().grossMicros(netMicros);
+        TaxEntry.Heading heading = new TaxEntry.Heading(
+                providerId, PaperSeries.SELFBILL, grid.settings.currency(), 0, terms, TaxEntry.Posting.OUTAGE);
+        String unit = Statements.unit(BillItem.Kind.USAGE, lease.model);
+        new TaxLedger(grid.sql())
+                .add(
+                        new TaxEntry(heading, lease.model + " rental: outage", unit, unitS, micros),
+                        rules.date(suppliedS));
+        return micros;
+    }
+
+    /** The provider's own net price, up to the curve, since two friends can agree on any price. */
     private long priceMicros(Lease lease, Placement cut, long fromS, long toS) {
-        long ownMicros = Objects.requireNonNullElse(cut.costMicros, lease.priceMicros());
+        long ownMicros = DealRates.of(grid)
+                .evidenceMicros(lease, Objects.requireNonNullElse(cut.costMicros, lease.priceMicros()));
         ModelCurve curve = grid.curves.of(lease.model);
-        return curve.isEmpty() ? ownMicros : Math.min(ownMicros, curve.meanMicros(fromS, toS));
+        return Math.min(ownMicros, curve.isEmpty() ? maxPriceMicros(lease.model) : curve.meanMicros(fromS, toS));
+    }
+
+    private long maxPriceMicros(String model) {
+        long gpuMicros = grid.settings.currency() == Currency.CNY ? MAX_YUAN_PRICE_MICROS : MAX_PRICE_MICROS;
+        return Enrolment.CPU.equals(model) ? gpuMicros / CORES_PER_GPU : gpuMicros;
     }
 
     private static Flow venuesDebt(int providerId) {

@@ -30,7 +30,9 @@ public final class Posting {
         COMMISSION,
         /** Tax that the venue keeps back from the payee. */
         TAX,
-        /** Commission that stays with the payee, because the venue has kept back too much tax before. */
+        /** Tax above the rate that the deal's price includes, for which no cash is held. */
+        ADDED_TAX,
+        /** Commission that stays with the payee, because the venue owes it tax. */
         RETURNED_TAX,
         /** The venue's debt for hours during an outage, and commission that stays with the payee to pay that. */
         OUTAGE,
@@ -63,6 +65,12 @@ public final class Posting {
     /** Sets the time for which the entry pays, and the unit-seconds in it. */
     public Posting during(long fromS, long toS, long unitS) {
         period = new Period(fromS, toS, unitS);
+        return this;
+    }
+
+    /** Sets the time for which the entry holds or pays. */
+    public Posting during(Period time) {
+        period = time;
         return this;
     }
 

@@ -3,17 +3,20 @@ package org.calx.grid.internal.money;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.model.ProtocolVersion;
 import org.calx.service.internal.tax.TaxAccount;
 import org.calx.service.internal.tax.TaxLedger;
+import org.calx.service.method.ApiException;
 import org.calx.service.method.Field;
 import org.calx.view.MarketView;
 
 /**
  * The tax that a venue as principal keeps back from providers: what it owes on their rent, beyond what they charge it. It goes the way of
- * the commission, to an account that cannot pay, so the tax of a refund is set off against the provider's next payments.
+ * the commission, to an account that cannot pay, so tax that the venue owes a provider is set off against its next
+ * commissions, or paid by bank.
  */
 public record ProviderTax(Grid grid) {
     /** Tax that is not set off yet. */
@@ -22,6 +25,43 @@ public record ProviderTax(Grid grid) {
 
             @Field("What the venue owes it; negative for what it owes the venue.")
             BigDecimal amount) {}
+
+    /** A bank transfer of tax from the venue to a provider. */
+    public record TaxTransfer(
+            @Field(value = "The provider.", min = 1) int accountId,
+
+            @Field(value = "At most what the venue owes it.", min = 0, max = 1_000_000_000)
+            BigDecimal amount,
+
+            @Field(value = "The transfer's reference. A repeat changes nothing.", min = 1, max = 140)
+            String reference) {}
+
+    /**
+     * Stops setting off tax that the operator pays by bank, and returns what is left. The books take the payment from the bank's statement.
+     *
+     * @throws ApiException if the venue does not owe that much
+     */
+    public OwedTax record(TaxTransfer transfer) {
+        int providerId = transfer.accountId();
+        Account provider = grid.accounts.get(providerId);
+        if (provider == null || !provider.taxTransfers.contains(transfer.reference())) {
+            long micros = Amounts.micros("amount", transfer.amount());
+            long owedMicros = Math.max(0, -dueMicros(providerId));
+            if (micros == 0) {
+                throw ApiException.invalid("amount", "must be above 0");
+            }
+            if (micros > owedMicros) {
+                throw ApiException.invalid("amount", "must be at most " + Amounts.decimal(owedMicros));
+            }
+            grid.changed(grid.account(providerId)).taxTransfers.add(transfer.reference());
+            add(providerId, micros);
+        }
+        return new OwedTax(providerId, Amounts.decimal(-dueMicros(providerId)));
+    }
+
+    private long dueMicros(int providerId) {
+        return grid.sql().number("SELECT micros FROM provider_tax WHERE account = ?", providerId);
+    }
 
     void onSale(int providerId, long commissionMicros, long keptMicros) {
         post(TaxAccount.COMMISSIONS, TaxAccount.UNSETTLED_RENT, commissionMicros);
@@ -41,7 +81,7 @@ public record ProviderTax(Grid grid) {
             // The exchange takes no payments for the venue yet, so the tax waits for the upgrade.
             return 0;
         }
-        long dueMicros = grid.sql().number("SELECT micros FROM provider_tax WHERE account = ?", providerId);
+        long dueMicros = dueMicros(providerId);
         long micros = Math.clamp(dueMicros, -commissionMicros, Math.max(0, maxMicros));
         post(TaxAccount.COMMISSIONS, TaxAccount.PROVIDER_TAX, micros);
         add(providerId, -micros);

@@ -4,25 +4,25 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
-import org.calx.service.internal.tax.BillingDetails;
-import org.calx.service.internal.tax.BillingRegister;
 import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.TaxEntry;
 import org.calx.service.internal.tax.TaxEntry.Heading;
 import org.calx.service.internal.tax.TaxEntry.Posting;
 import org.calx.service.internal.tax.TaxLedger;
+import org.calx.service.internal.tax.TaxRate;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.internal.tax.TaxRules.Role;
 import org.calx.service.internal.tax.TaxTerms;
 
 /**
  * Books the payments of one charge with their tax: on the buyer's invoice and, as principal, on the provider's self-billed invoice.
- * Every price includes its tax, so the buyer's payment never depends on this.
+ * The payer is charged the deal's net price, plus the tax that applies to it now.
  */
 public final class Sale {
     private final Grid grid;
     private final TaxRules rules;
+    private final DealRates rates;
     private final TaxLedger ledger;
     private final Subject subject;
     private final ProviderTax providerTax;
@@ -37,9 +37,10 @@ public final class Sale {
      * @param unit of the quantity; empty for none
      * @param suppliedS the time whose rate applies
      * @param billedS the time whose month it belongs to
+     * @param taxBps the rate of VAT in the deal's prices; null if they are charged as they are, at any rate
      */
     public record Subject(
-            PaperSeries series, long contractId, String item, String unit, long suppliedS, long billedS) {}
+            PaperSeries series, long contractId, String item, String unit, long suppliedS, long billedS, Long taxBps) {}
 
     /**
      * How a payment is taxed.
@@ -56,13 +57,15 @@ public final class Sale {
         this.subject = subject;
         rules = grid.taxRules;
         ledger = new TaxLedger(grid.sql());
+        rates = DealRates.of(grid);
         unlistedUnitS = unitS;
         providerTax = new ProviderTax(grid);
     }
 
     /** Begins a payment that is on no bill. Only a venue with a role invoices it. */
-    public static Sale offBill(Grid grid, Lease lease, String item, long suppliedS) {
-        return new Sale(grid, new Subject(PaperSeries.OTHER, lease.contract(), item, "", suppliedS, grid.nowS()), 0);
+    public static Sale offBill(Grid grid, Lease lease, String item, long suppliedS, Long taxBps) {
+        return new Sale(
+                grid, new Subject(PaperSeries.OTHER, lease.contract(), item, "", suppliedS, grid.nowS(), taxBps), 0);
     }
 
     /** The tax in the payments so far. */
@@ -80,36 +83,66 @@ public final class Sale {
         book(payer, payer, new Terms(Optional.empty(), rules.noSupply(subject.suppliedS), TaxTerms.NONE), micros, 0);
     }
 
-    /**
-     * Books a payment. {@link ProviderTax} then has what the venue must keep back of it.
-     *
-     * @param amount negative for a refund, which takes the terms of what it refunds
-     */
-    public void add(int payer, int payee, Gross amount, long commissionMicros) {
-        long micros = amount.micros();
+    /** Returns what a payer is charged for an amount at the deal's prices. */
+    public Gross charge(int payer, int payee, long agreedMicros) {
+        return new Gross(payer == payee ? agreedMicros : convertMicros(agreedMicros, rent(payer, payee)));
+    }
+
+    /** Returns the amount at the deal's prices that some held cash pays for. Tax above the deal's rate needs no held cash. */
+    public long coveredMicros(int payer, int payee, long heldMicros) {
+        return payer == payee ? heldMicros : Math.max(heldMicros, agreedMicros(heldMicros, rent(payer, payee)));
+    }
+
+    /** Returns the amount of which the commission is a share: the net rent, with the tax that the commission includes. */
+    public long commissionBaseMicros(int payer, int payee, long agreedMicros) {
+        TaxTerms terms =
+                rules.is(Role.PRINCIPAL) ? rent(payer, payee) : rules.sale(rates.details(payee), subject.suppliedS);
+        return convertMicros(agreedMicros, terms);
+    }
+
+    private TaxTerms rent(int payer, int payee) {
+        return rates.rent(payee, payer, subject.suppliedS);
+    }
+
+    private long convertMicros(long agreedMicros, TaxTerms terms) {
+        return subject.taxBps == null
+                ? agreedMicros
+                : new TaxRate(subject.taxBps).convertMicros(agreedMicros, terms.included());
+    }
+
+    private long agreedMicros(long chargedMicros, TaxTerms terms) {
+        return subject.taxBps == null
+                ? chargedMicros
+                : terms.included().convertMicros(chargedMicros, new TaxRate(subject.taxBps));
+    }
+
+    /** Books a charge. {@link ProviderTax} then has what the venue must keep back of it, or add to it. */
+    public void add(int payer, int payee, Gross charge, long commissionMicros) {
         if (payer == payee) {
-            addWithoutSupply(payer, micros);
+            addWithoutSupply(payer, charge.micros());
             return;
         }
-        long leftMicros = micros;
-        for (Part sold : micros < 0 ? refundable(payer, payee) : List.<Part>of()) {
-            long partMicros = Math.max(leftMicros, -sold.micros);
-            book(payer, payee, sold.terms, partMicros, 0);
-            leftMicros -= partMicros;
+        TaxTerms purchase =
+                rules.is(Role.PRINCIPAL) ? rules.purchase(rates.details(payee), subject.suppliedS) : TaxTerms.NONE;
+        book(payer, payee, new Terms(rules.role(), rent(payer, payee), purchase), charge.micros(), commissionMicros);
+    }
+
+    /** Books the refund of an amount at the deal's prices, with the tax that was charged on it, and returns what the payer gets back. */
+    public Gross refund(int payer, int payee, long agreedMicros) {
+        long leftMicros = agreedMicros;
+        long refundMicros = 0;
+        for (Part sold : refundable(payer, payee)) {
+            long wantedMicros = convertMicros(leftMicros, sold.terms.sale);
+            long partMicros = Math.min(wantedMicros, sold.micros);
+            book(payer, payee, sold.terms, -partMicros, 0);
+            refundMicros += partMicros;
+            leftMicros = agreedMicros(wantedMicros - partMicros, sold.terms.sale);
         }
-        BillingRegister register = new BillingRegister(grid.sql());
-        Optional<BillingDetails> provider = rules.role().flatMap(_ -> register.of(payee));
-        Terms terms = new Terms(
-                rules.role(),
-                rules.rent(provider, rules.role().flatMap(_ -> register.of(payer)), subject.suppliedS),
-                rules.is(Role.PRINCIPAL) ? rules.purchase(provider, subject.suppliedS) : TaxTerms.NONE);
-        // What is left of a refund was sold before the venue had its role, so nothing was kept back.
-        book(
-                payer,
-                payee,
-                micros < 0 ? new Terms(Optional.empty(), rules.flat(subject.suppliedS), TaxTerms.NONE) : terms,
-                leftMicros,
-                commissionMicros);
+        // The rest has no taxed sale between these two, so nothing was kept back.
+        TaxTerms flat = rules.flat(subject.suppliedS);
+        long restMicros = convertMicros(leftMicros, flat);
+        book(payer, payee, new Terms(Optional.empty(), flat, TaxTerms.NONE), -restMicros, 0);
+        return new Gross(refundMicros + restMicros);
     }
 
     /** First what was sold at the time of the supply, then what was sold later, and then the rest. */
@@ -152,7 +185,10 @@ public final class Sale {
                 new Heading(payer, subject.series, grid.settings.currency(), supplierId, terms.sale, posting), micros);
         maxBps = Math.max(maxBps, terms.sale.bps());
         if (posting == Posting.SALE) {
-            long keptMicros = terms.sale.excessOver(terms.purchase, new Gross(micros - commissionMicros));
+            // A price that includes any rate also includes that of its provider.
+            boolean isIncluded = subject.taxBps == null && terms.sale.bps() < terms.purchase.bps();
+            long keptMicros =
+                    isIncluded ? 0 : terms.sale.excessOver(terms.purchase, new Gross(micros - commissionMicros));
             enter(
                     new Heading(
                             payee, PaperSeries.SELFBILL, grid.settings.currency(), 0, terms.purchase, Posting.PURCHASE),

@@ -58,7 +58,8 @@ public final class Statements {
                 itemText(kind, lease == null ? ((FirmContract) subject).model : lease.model),
                 lease == null ? "" : unit(kind, lease.model),
                 suppliedS,
-                kind == BillItem.Kind.USAGE ? suppliedS : grid.nowS());
+                kind == BillItem.Kind.USAGE ? suppliedS : grid.nowS(),
+                lease == null ? ((FirmContract) subject).taxBps : lease.taxBps);
         return new BillItem(subject, kind, new Sale(grid, sold, unitS));
     }
 

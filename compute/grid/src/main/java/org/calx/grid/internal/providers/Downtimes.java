@@ -122,7 +122,9 @@ public record Downtimes(
                     long valueMicros = Math.ceilDiv(lease.valueMicros(fromS, toS), lease.units) * booking.units;
                     credits.merge(
                             lease,
-                            lease.tier == Tier.SPOT ? 0 : valueMicros * settings.releaseFeePercent() / 100,
+                            lease.tier == Tier.SPOT
+                                    ? 0
+                                    : lease.netMicros(valueMicros) * settings.releaseFeePercent() / 100,
                             Long::sum);
                 }
             }

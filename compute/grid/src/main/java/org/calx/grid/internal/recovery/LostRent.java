@@ -88,6 +88,7 @@ record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
         lease.units = lost.terms.units();
         lease.tier = lost.terms.tier();
         lease.grade = lost.terms.grade();
+        lease.includeTax(lost.taxBps);
         long startS = delivered.steps.firstKey();
         lease.begin(
                 startS,

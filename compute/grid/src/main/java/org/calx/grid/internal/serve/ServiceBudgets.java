@@ -55,7 +55,7 @@ record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> l
     }
 
     private static long valueMicros(Lease lease) {
-        return lease.valueMicros(lease.startS, lease.endS);
+        return lease.budgetedMicros();
     }
 
     /** Whether {@link #update} has something to do. It needs no transaction. */

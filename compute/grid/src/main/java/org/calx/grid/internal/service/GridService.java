@@ -336,6 +336,12 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         return new LeasePage(found.stream().map(this::view).toList(), paging.after(found, lease -> lease.id));
     }
 
+    /** Returns a page of the leases that an account has sold. */
+    public LeasePage sales(int accountId, Paging paging) {
+        List<Lease> found = resales.sales(accountId, paging);
+        return new LeasePage(found.stream().map(leaseViews::ofSale).toList(), paging.after(found, lease -> lease.id));
+    }
+
     @Override
     public void close() {
         endpoints.relay().close();

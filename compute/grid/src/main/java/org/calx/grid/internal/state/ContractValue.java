@@ -13,7 +13,7 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.view.ProductView;
 
-/** What a firm contract is worth on today's curve. Changes nothing. */
+/** What a firm contract is worth on today's curve. Amounts are without VAT, unless they say otherwise. Changes nothing. */
 public final class ContractValue {
     static final long MIN_PRICE_MICROS = 10_000;
 
@@ -71,7 +71,9 @@ public final class ContractValue {
 
     /** What a fixed price is above the curve's mean over the term; empty without a curve. */
     public Optional<Long> basisMicros() {
-        return hasCurve() ? Optional.of(contract.priceMicros - curveMeanMicros(_ -> true)) : Optional.empty();
+        return hasCurve()
+                ? Optional.of(contract.netMicros(contract.priceMicros) - curveMeanMicros(_ -> true))
+                : Optional.empty();
     }
 
     /** The curve's mean over one or more months. There must be a curve. */
@@ -95,12 +97,31 @@ public final class ContractValue {
     public long replacementMicros(Month month) {
         return isPriced()
                 ? Math.max(MIN_PRICE_MICROS, curveMicros(month) + contract.basisMicros)
-                : Objects.requireNonNullElse(month.priceMicros, contract.months.getFirst().priceMicros);
+                : contract.netMicros(
+                        Objects.requireNonNullElse(month.priceMicros, contract.months.getFirst().priceMicros));
     }
 
     /** The price of an hour; at the index, an estimate until the month is due. */
     public long priceMicros(Month month) {
-        return month.priceMicros == null ? replacementMicros(month) : month.priceMicros;
+        return month.priceMicros == null ? replacementMicros(month) : contract.netMicros(month.priceMicros);
+    }
+
+    /** The price of an hour with VAT, as a month stores it and its buyer sees it. */
+    public long grossPriceMicros(Month month) {
+        return month.priceMicros == null ? contract.grossMicros(replacementMicros(month)) : month.priceMicros;
+    }
+
+    /** The cash that is held for a month's rent, with VAT. */
+    public long instalmentMicros(Month month) {
+        return Amounts.valueMicros(
+                grossPriceMicros(month), 1, contract.gpus * (month.endS - month.startS) - month.resoldUnitS);
+    }
+
+    /** The rent of all hours, with VAT. */
+    public long totalMicros() {
+        return contract.months.stream()
+                .mapToLong(month -> instalmentMicros(month) + valueMicros(grossPriceMicros(month), month.resoldUnitS))
+                .sum();
     }
 
     /** A month's rent, without the hours that were resold before its instalment. */
@@ -210,7 +231,7 @@ public final class ContractValue {
                 ? 0
                 : missingMicros
                         + adjustedRentMicros()
-                        + rentMicros(atRisk(side)) * (side == ContractSide.BUYER ? 2 : 1);
+                        + contract.grossMicros(rentMicros(atRisk(side))) * (side == ContractSide.BUYER ? 2 : 1);
     }
 
     /** Paid months at the index can still cause calls. */

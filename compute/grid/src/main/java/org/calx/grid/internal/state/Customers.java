@@ -2,9 +2,14 @@ package org.calx.grid.internal.state;
 
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.state.Account;
+import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Table;
 import org.calx.model.AccountStatus;
+import org.calx.model.Currency;
+import org.calx.model.RejectReason;
 import org.calx.service.ServiceRuntime;
+import org.calx.view.AccountView;
+import org.calx.view.margin.Withdrawable;
 
 /** Each account's record, and what its standing at the exchange allows it. */
 public record Customers(ServiceRuntime runtime, Table<Account> accounts) {
@@ -44,5 +49,22 @@ public record Customers(ServiceRuntime runtime, Table<Account> accounts) {
                         .find(accountId)
                         .filter(runtime.venue()::isInDefault)
                         .isEmpty();
+    }
+
+    /** Explains to an account why the exchange has rejected a hold of its cash. */
+    public String whyNotHeld(int accountId, Currency currency, long micros, RejectReason reason) {
+        if (reason != RejectReason.INSUFFICIENT_CASH) {
+            return reason.text();
+        }
+        AccountView account = runtime.venue().accounts().get(accountId);
+        long marginMicros = Withdrawable.requiredMicros(account, currency);
+        long missingMicros = micros
+                - Withdrawable.micros(account, currency, marginMicros)
+                + Math.max(0, marginMicros - account.coverMicros(currency));
+        // Cash may have come in since the rejection.
+        return missingMicros <= 0
+                ? reason.text()
+                : "The account lacks " + Amounts.decimal(missingMicros) + " of cash beyond its margin of "
+                        + Amounts.decimal(marginMicros) + ".";
     }
 }

@@ -12,6 +12,7 @@ import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.state.Document;
 import org.calx.grid.state.Lease;
+import org.calx.service.internal.tax.TaxRate;
 
 /**
  * A promise of GPUs for some months, which binds both parties. The account is the buyer.
@@ -46,10 +47,13 @@ public final class FirmContract extends Document {
     public int gpus;
     public ContractPricing pricing = ContractPricing.FIXED;
 
-    /** Of a GPU-hour, or the basis. */
+    /** Of a GPU-hour with VAT, or the basis without VAT. */
     public long priceMicros;
 
-    /** What these machines cost above the curve; null while there has been no curve. */
+    /** The rate of VAT that its prices include, in hundredths of a percent; null for a deal of release 0.6 or earlier. */
+    public Long taxBps;
+
+    /** What these machines cost above the curve, without VAT; null while there has been no curve. */
     public Long basisMicros;
 
     /** The curve's yearly decay at signing, in millionths. */
@@ -122,7 +126,7 @@ public final class FirmContract extends Document {
         public long startS;
         public long endS;
 
-        /** Null at the index until it is due. */
+        /** With VAT; null at the index until it is due. */
         public Long priceMicros;
 
         /** 0 until its rent is held. */
@@ -239,6 +243,21 @@ public final class FirmContract extends Document {
         public void endGuarantees() {
             guaranteesMicros.clear();
         }
+    }
+
+    /** Returns one of its prices or amounts without VAT. */
+    public long netMicros(long grossMicros) {
+        return TaxRate.ofDeal(taxBps).netMicros(grossMicros);
+    }
+
+    /** Returns a net price or amount with the VAT that its prices include. */
+    public long grossMicros(long netMicros) {
+        return TaxRate.ofDeal(taxBps).grossMicros(netMicros);
+    }
+
+    /** Returns its fixed price, or its basis, without VAT. */
+    public long netPriceMicros() {
+        return pricing == ContractPricing.FIXED ? netMicros(priceMicros) : priceMicros;
     }
 
     /** The party on a side. */

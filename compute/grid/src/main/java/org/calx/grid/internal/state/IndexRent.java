@@ -15,7 +15,7 @@ import org.calx.service.internal.curve.Ageing;
 import org.calx.view.FixingHistory;
 import org.calx.view.PublishedFixing;
 
-/** What adjusts rent at the index to the mean on which each calendar month's future settles. Changes nothing. */
+/** What adjusts rent at the index to the mean on which each calendar month's future settles, without VAT. Changes nothing. */
 public record IndexRent(Curves curves, FirmContract contract) {
     private static final long DAY_S = 24 * Amounts.HOUR_S;
 
@@ -83,14 +83,14 @@ public record IndexRent(Curves curves, FirmContract contract) {
         long comingUnitS =
                 month.leaseId == 0 ? month.resoldUnitS * leftS / (month.endS - month.startS) : contract.gpus * leftS;
         long unitS = period.deliveredUnitS + (isCounted ? 0 : comingUnitS);
-        return ContractValue.valueMicros(priceMicros(period) - month.priceMicros, unitS);
+        return ContractValue.valueMicros(priceMicros(period) - contract.netMicros(month.priceMicros), unitS);
     }
 
     /** The month's mean plus the basis. Until the mean is final, the days after the last fixing count at that fixing. */
     public long priceMicros(Period period) {
         Optional<Fixing> last = fixings().flatMap(FixingHistory::last).map(PublishedFixing::fixing);
         if (period.priceMicros != null || last.isEmpty()) {
-            return Objects.requireNonNullElse(period.priceMicros, month(period).priceMicros);
+            return Objects.requireNonNullElse(period.priceMicros, contract.netMicros(month(period).priceMicros));
         }
         LongSummaryStatistics fixed =
                 fixings(period).mapToLong(Fixing::priceMicros).summaryStatistics();

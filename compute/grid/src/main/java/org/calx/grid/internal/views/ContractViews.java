@@ -56,8 +56,8 @@ public record ContractViews(Grid grid, Tenders tenders) {
                 cluster.name,
                 cluster.simulated,
                 Amounts.decimal(draft.priceMicros),
-                Amounts.decimal(value.rentMicros(_ -> true)),
-                Amounts.decimal(value.rentMicros(draft.months.getFirst())),
+                Amounts.decimal(value.totalMicros()),
+                Amounts.decimal(value.instalmentMicros(draft.months.getFirst())),
                 Amounts.decimal(FirmContracts.buyerDepositMicros(draft, value)),
                 Amounts.decimal(value.depositMicros(ContractSide.PROVIDER) + draft.provider.upfrontMicros),
                 confirmation(draft, value, TermsLanguage.EN),
@@ -66,7 +66,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
                         .map(buyer -> new WholePrices(grid, buyer)
                                 .of(new Purchase(
                                         PurchaseKind.CONTRACT,
-                                        Amounts.decimal(value.rentMicros(_ -> true)),
+                                        Amounts.decimal(value.totalMicros()),
                                         Optional.of(cluster.name),
                                         draft.months.getFirst().startS,
                                         draft.months.getLast().endS))));
@@ -91,8 +91,8 @@ public record ContractViews(Grid grid, Tenders tenders) {
                                 month.startS,
                                 month.endS,
                                 month.startS - FirmContract.LEAD_S,
-                                Amounts.decimal(value.priceMicros(month)),
-                                Amounts.decimal(value.rentMicros(month)),
+                                Amounts.decimal(value.grossPriceMicros(month)),
+                                Amounts.decimal(value.instalmentMicros(month)),
                                 unlessZero(month.leaseId).filter(_ -> !contract.isResold(month))))
                         .toList(),
                 security(contract, ContractSide.BUYER, value),
@@ -115,8 +115,8 @@ public record ContractViews(Grid grid, Tenders tenders) {
                         .map(period -> new RentAdjustment(
                                 period.startS,
                                 period.endS,
-                                Amounts.decimal(rent.priceMicros(period)),
-                                Amounts.decimal(rent.amountMicros(period)),
+                                Amounts.decimal(contract.grossMicros(rent.priceMicros(period))),
+                                Amounts.decimal(contract.grossMicros(rent.amountMicros(period))),
                                 period.priceMicros != null))
                         .toList())
                 .filter(all -> !all.isEmpty());

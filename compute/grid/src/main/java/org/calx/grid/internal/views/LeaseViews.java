@@ -2,7 +2,9 @@ package org.calx.grid.internal.views;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Note;
 import org.calx.grid.green.Carbon;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.market.Leases;
@@ -16,6 +18,15 @@ public record LeaseViews(GridClock clock, Table<Cluster> clusters, Leases leases
 
     /** Returns a lease as it is now. */
     public LeaseView of(Lease lease) {
+        return of(lease, lease.notes);
+    }
+
+    /** Returns what a seller sees. The notes of a rejected lease can name its buyer's cash and margin. */
+    public LeaseView ofSale(Lease lease) {
+        return of(lease, lease.state == LeaseState.REJECTED ? List.of() : lease.notes);
+    }
+
+    private LeaseView of(Lease lease, List<Note> notes) {
         Cluster cluster = clusters.require(lease.clusterId);
         long joules = lease.energyJ.values().stream()
                 .flatMap(hours -> hours.values().stream())
@@ -45,6 +56,6 @@ public record LeaseViews(GridClock clock, Table<Cluster> clusters, Leases leases
                 lease.pendingEndS > 0,
                 Optional.ofNullable(lease.resale).map(offer -> Amounts.decimal(offer.priceMicros())),
                 Optional.of(lease.sourceId).filter(_ -> lease.origin == Lease.Origin.DELIVERY),
-                List.copyOf(lease.notes));
+                List.copyOf(notes));
     }
 }

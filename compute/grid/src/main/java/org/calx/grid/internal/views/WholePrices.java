@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,13 +16,13 @@ import org.calx.grid.api.internal.WholePrice.Leaving;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.api.internal.WholePrice.Taxation;
+import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.market.Leases;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.model.Currency;
-import org.calx.service.internal.tax.BillingDetails;
-import org.calx.service.internal.tax.BillingRegister;
 import org.calx.service.internal.tax.Gross;
+import org.calx.service.internal.tax.TaxRate;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.internal.tax.TaxTerms;
 
@@ -30,24 +32,32 @@ public record WholePrices(Grid grid, int buyer) {
 
     /** Returns what a purchase costs its buyer in all. */
     public WholePrice of(Purchase purchase) {
+        Long taxBps = taxBps(purchase);
         long micros = micros(purchase.total());
         long feeMicros = micros * grid.settings.releaseFeePercent() / 100;
         return switch (purchase.kind()) {
-            case HOURLY -> price(purchase, 0, 0);
-            case DISK -> price(purchase, micros, 0);
-            case LEASE -> price(purchase, 0, feeMicros);
-            case CONTRACT -> price(purchase, 0, micros);
+            case HOURLY -> price(purchase, taxBps, 0, 0);
+            case DISK -> price(purchase, taxBps, micros, 0);
+            case LEASE -> price(purchase, taxBps, 0, feeMicros);
+            case CONTRACT -> price(purchase, taxBps, 0, micros);
             case JOB ->
                 price(
                         purchase,
+                        taxBps,
                         0,
                         part(purchase, feeMicros, Leases.jobCommitsFromS(grid, startS(purchase)), Long.MAX_VALUE));
         };
     }
 
-    public Quoted.Quote addTo(Quoted.Quote quoted) {
+    /**
+     * Adds the whole price to a lease's quote.
+     *
+     * @param taxBps the rate of VAT in the quote; null for a deal whose price includes any rate
+     */
+    public Quoted.Quote addTo(Quoted.Quote quoted, Long taxBps) {
         return quoted.with(price(
                 Purchase.of(PurchaseKind.LEASE, quoted.quote()),
+                taxBps,
                 0,
                 micros(quoted.releaseFee().orElse(BigDecimal.ZERO))));
     }
@@ -60,35 +70,57 @@ public record WholePrices(Grid grid, int buyer) {
         BigDecimal storage = quote.diskPerDay()
                 .multiply(BigDecimal.valueOf(Math.ceilDiv(runS, DAY_S) + quote.keepDays()))
                 .max(quote.allowance().subtract(quote.budget()));
-        return quoted.with(price(
-                new Purchase(
-                        PurchaseKind.HOURLY,
-                        quote.budget().add(storage),
-                        Optional.of(quote.provider()),
-                        0,
-                        grid.nowS() + runS),
-                micros(storage),
-                0));
+        Purchase purchase = new Purchase(
+                PurchaseKind.HOURLY, quote.budget().add(storage), Optional.of(quote.provider()), 0, grid.nowS() + runS);
+        return quoted.with(price(purchase, taxBps(purchase), micros(storage), 0));
     }
 
-    private WholePrice price(Purchase purchase, long storageMicros, long feeMicros) {
-        TaxRules rules = grid.taxRules;
+    /** A workload that renews keeps the rate of its start. */
+    private long taxBps(Purchase purchase) {
+        long toS = purchase.kind() == PurchaseKind.HOURLY ? startS(purchase) + 1 : endS(purchase);
+        return DealRates.of(grid)
+                .agreed(providerId(purchase).orElse(0), buyer, startS(purchase), toS)
+                .bps();
+    }
 
-        Optional<Integer> providerId = purchase.provider()
+    private Optional<Integer> providerId(Purchase purchase) {
+        return purchase.provider()
                 .flatMap(name -> grid.clusters.open().stream()
                         .filter(cluster -> cluster.name.equals(name))
                         .findFirst())
                 .map(cluster -> cluster.accountId);
-        long micros = micros(purchase.total());
+    }
+
+    /** What the buyer is charged for a quoted amount. A budget also pays for any added tax. */
+    private static long chargeMicros(Purchase purchase, Long taxBps, TaxTerms terms, long quotedMicros) {
+        if (taxBps == null || terms.category() == TaxTerms.Category.NO_SUPPLY) {
+            return quotedMicros;
+        }
+        long micros = new TaxRate(taxBps).convertMicros(quotedMicros, terms.included());
+        return purchase.kind() == PurchaseKind.HOURLY ? Math.min(micros, quotedMicros) : micros;
+    }
+
+    private WholePrice price(Purchase purchase, Long taxBps, long quotedStorageMicros, long quotedFeeMicros) {
+        TaxRules rules = grid.taxRules;
+        Optional<Integer> providerId = providerId(purchase);
+        long quotedMicros = micros(purchase.total());
+        long micros = quotedMicros;
         long taxMicros = 0;
         List<TaxTerms> periods = new ArrayList<>();
         for (long atS = startS(purchase); atS < endS(purchase); atS = rules.nextChangeS(atS)) {
-            periods.add(
-                    providerId.equals(Optional.of(buyer))
-                            ? rules.noSupply(atS)
-                            : rules.rent(providerId.flatMap(this::details), details(buyer), atS));
-            taxMicros += periods.getLast().taxMicros(new Gross(part(purchase, micros, atS, rules.nextChangeS(atS))));
+            TaxTerms terms = providerId.equals(Optional.of(buyer))
+                    ? rules.noSupply(atS)
+                    : DealRates.of(grid).rent(providerId.orElse(0), buyer, atS);
+            long partMicros = part(purchase, quotedMicros, atS, rules.nextChangeS(atS));
+            Gross charge = new Gross(chargeMicros(purchase, taxBps, terms, partMicros));
+            micros += charge.micros() - partMicros;
+            taxMicros += terms.taxMicros(charge);
+            periods.add(terms);
         }
+        TaxTerms highest = Collections.max(periods, Comparator.comparingLong(TaxTerms::bps));
+        long storageMicros = Math.min(micros, chargeMicros(purchase, taxBps, highest, quotedStorageMicros));
+        long feeMicros =
+                quotedFeeMicros == quotedMicros ? micros : chargeMicros(purchase, taxBps, highest, quotedFeeMicros);
         List<BigDecimal> percents = periods.stream()
                 .filter(terms -> terms.bps() > 0)
                 .map(TaxTerms::percent)
@@ -119,10 +151,6 @@ public record WholePrices(Grid grid, int buyer) {
                 leaving,
                 Amounts.decimal(feeMicros),
                 text);
-    }
-
-    private Optional<BillingDetails> details(int accountId) {
-        return grid.taxRules.role().flatMap(_ -> new BillingRegister(grid.sql()).of(accountId));
     }
 
     private String describe(Taxation taxation, long taxMicros, List<BigDecimal> percents) {

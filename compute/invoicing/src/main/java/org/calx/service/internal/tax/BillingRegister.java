@@ -3,6 +3,7 @@ package org.calx.service.internal.tax;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.calx.service.internal.facts.TaxFacts;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiJson;
@@ -25,6 +26,18 @@ public record BillingRegister(Transaction sql) {
                 row -> ApiJson.MAPPER.readValue(row.getString(1), BillingDetails.class),
                 accountId,
                 timeS);
+    }
+
+    /** The latest that have one of some tax statuses. */
+    Optional<BillingDetails> latest(int accountId, Predicate<TaxStatus> fits) {
+        return sql
+                .query(
+                        "SELECT content FROM calx_billing WHERE account = ? ORDER BY from_s DESC",
+                        row -> ApiJson.MAPPER.readValue(row.getString(1), BillingDetails.class),
+                        accountId)
+                .stream()
+                .filter(details -> fits.test(details.status()))
+                .findFirst();
     }
 
     BillingDetails set(int accountId, BillingDetails given, long nowS) {

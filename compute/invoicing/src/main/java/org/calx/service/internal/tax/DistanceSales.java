@@ -38,10 +38,12 @@ public record DistanceSales(
                     .atDay(1)
                     .atStartOfDay(ZoneOffset.UTC)
                     .toEpochSecond();
-            TaxStatus buyer = new BillingRegister(sql)
-                    .at(charges.accountId, endS)
-                    .map(BillingDetails::status)
-                    .orElse(seller);
+            TaxStatus buyer = !charges.terms.buyer().equals(TaxStatus.UNKNOWN)
+                    ? charges.terms.buyer()
+                    : new BillingRegister(sql)
+                            .at(charges.accountId, endS)
+                            .map(BillingDetails::status)
+                            .orElse(seller);
             if (buyer.inEu() && !buyer.country().equals(seller.country())) {
                 DistanceSales sales = new DistanceSales(
                         charges.month.getYear(),

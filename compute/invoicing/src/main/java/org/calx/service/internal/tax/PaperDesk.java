@@ -91,7 +91,12 @@ public record PaperDesk(Transaction sql, TaxRules rules, long nowS) {
         return papers
                 .addressedTo(request.buyer(), month, currency, options.correct().orElse(false))
                 .stream()
-                .map(paper -> Printout.of(sql, paper, Optional.of(request.buyer()), options.language())
+                .map(paper -> Printout.of(
+                                sql,
+                                paper,
+                                Optional.of(request.buyer()).filter(buyer -> StoredPaper.digest(buyer)
+                                        .equals(paper.addressee())),
+                                options.language())
                         .asPaper())
                 .toList();
     }

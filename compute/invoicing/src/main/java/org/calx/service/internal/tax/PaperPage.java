@@ -69,6 +69,7 @@ record PaperPage(boolean isChinese) {
             Map.entry("Unit price", "单价"),
             Map.entry("release fee", "退租费"),
             Map.entry("damages", "违约赔偿"),
+            Map.entry("outage", "交易所中断期间"),
             Map.entry("cover", "差价"),
             Map.entry("certificates", "绿证"),
             Map.entry("carbon credits", "碳信用"),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.calx.api.internal.env.Environment;
 import org.calx.model.Currency;
 import org.calx.service.Invoice;
@@ -95,11 +96,34 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
 
     /** The saved billing details, or else the account's number. */
     Invoice.Party savedAddressee() {
-        return party(accountId);
+        return party(accountId, _ -> true);
     }
 
-    private Invoice.Party party(int id) {
-        return new BillingRegister(sql).of(id).map(BillingDetails::party).orElse(unnamed(id));
+    /** An account as it was when it had a tax status. If it had no details then, only its present name is used. */
+    private Invoice.Party party(int id, Predicate<TaxStatus> fits) {
+        BillingRegister register = new BillingRegister(sql);
+        return register.latest(id, fits)
+                .map(BillingDetails::party)
+                .or(() -> register.of(id).map(details -> StoredPaper.named(details.name())))
+                .orElse(unnamed(id));
+    }
+
+    /** The statuses that the account can have had when it was charged on some terms. */
+    private static Predicate<TaxStatus> charged(PaperSeries series, TaxTerms terms) {
+        return series == PaperSeries.SELFBILL ? terms.seller()::equals : terms::fitsBuyer;
+    }
+
+    private static Predicate<TaxStatus> charged(StoredPaper paper) {
+        return charged(
+                paper.series(),
+                paper.particulars()
+                        .map(stored -> TaxTerms.decode(stored.terms()))
+                        .orElse(TaxTerms.NONE));
+    }
+
+    /** Asking for the saved details means those under which the account was charged. */
+    private Invoice.Party resolve(Invoice.Party asked, Predicate<TaxStatus> charged) {
+        return asked.equals(savedAddressee()) ? party(accountId, charged) : asked;
     }
 
     static Invoice.Party unnamed(int id) {
@@ -107,8 +131,10 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
     }
 
     /** Numbers a draft, unless it rounds to nothing, or a release before 0.6 has issued its month. */
-    void issue(Draft draft, Invoice.Party to) {
+    void issue(Draft draft, Invoice.Party asked) {
         TaxEntry.Heading heading = draft.heading();
+        Predicate<TaxStatus> charged = charged(heading.series(), heading.terms());
+        Invoice.Party to = resolve(asked, charged);
         List<StoredPaper> earlier = current(draft.month(), heading.currency()).stream()
                 .filter(paper -> paper.series() == heading.series() && paper.isCredit() == draft.isCredit())
                 .toList();
@@ -118,7 +144,9 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
                 || earlier.stream().anyMatch(paper -> paper.particulars().isEmpty())) {
             return;
         }
-        Invoice.Party issuer = heading.supplierId() == 0 ? rules.venueParty() : party(heading.supplierId());
+        Invoice.Party issuer = heading.supplierId() == 0
+                ? rules.venueParty()
+                : party(heading.supplierId(), heading.terms().seller()::equals);
         String subject = draft.month() + " " + heading.currency() + (earlier.isEmpty() ? "" : "/" + earlier.size());
         Invoice content = new Invoice(
                 subject,
@@ -138,15 +166,15 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
                 rules.venueParty().name(),
                 rules.venueCountry(),
                 draft.nearest(today),
-                addressee(to));
+                addressee(to, charged));
         add(prefix(heading.series(), draft.isCredit()), subject, content, to, Optional.of(particulars));
     }
 
-    private Addressee addressee(Invoice.Party to) {
+    private Addressee addressee(Invoice.Party to, Predicate<TaxStatus> charged) {
         return new Addressee(
-                Optional.of(to).filter(savedAddressee()::equals),
+                Optional.of(to).filter(party(accountId, charged)::equals),
                 new BillingRegister(sql)
-                        .of(accountId)
+                        .latest(accountId, charged)
                         .map(BillingDetails::country)
                         .orElse(rules.venueCountry()));
     }
@@ -157,10 +185,12 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
      *
      * @throws ApiException if they have another addressee and are not to be corrected
      */
-    List<StoredPaper> addressedTo(Invoice.Party to, YearMonth month, Currency currency, boolean corrects) {
+    List<StoredPaper> addressedTo(Invoice.Party asked, YearMonth month, Currency currency, boolean corrects) {
         List<StoredPaper> papers = new ArrayList<>();
         for (StoredPaper found : current(month, currency)) {
-            boolean isRight = found.addressee().equals(StoredPaper.digest(to));
+            Invoice.Party to = resolve(asked, charged(found));
+            boolean isRight =
+                    List.of(StoredPaper.digest(to), StoredPaper.digest(asked)).contains(found.addressee());
             if (!isRight && !corrects && !found.addressee().equals(StoredPaper.digest(unnamed(accountId)))) {
                 throw ApiException.invalid(
                         "buyer",
@@ -191,7 +221,8 @@ public record Papers(Transaction sql, int accountId, LocalDate today, TaxRules r
         if (wrong.version() >= MAX_CORRECTIONS) {
             throw ApiException.invalid("correct", "is possible " + MAX_CORRECTIONS + " times for one month");
         }
-        Optional<Particulars> particulars = wrong.particulars().map(old -> old.addressedTo(addressee(to)));
+        Optional<Particulars> particulars =
+                wrong.particulars().map(old -> old.addressedTo(addressee(to, charged(wrong))));
         if (wrong.series() != PaperSeries.PAYOUT) {
             add(prefix(wrong.series(), !wrong.isCredit()), wrong.number(), negate(wrong.content()), to, particulars);
         }

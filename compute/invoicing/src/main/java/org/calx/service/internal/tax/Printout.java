@@ -75,7 +75,11 @@ record Printout(StoredPaper paper, Optional<Invoice.Party> addressee, Optional<S
     }
 
     Side buyer() {
-        return (isSelfBilled() ? issuer() : account()).taxedAs(terms().buyer());
+        Side named = isSelfBilled() ? issuer() : account();
+        boolean fits = terms().category() == TaxTerms.Category.STANDARD
+                && terms().fitsBuyer(
+                                TaxStatus.of(named.country, named.party.taxId().orElse("")));
+        return fits ? named : named.taxedAs(terms().buyer());
     }
 
     private Side issuer() {

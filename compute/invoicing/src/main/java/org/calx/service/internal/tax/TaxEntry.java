@@ -25,6 +25,8 @@ public record TaxEntry(Heading heading, String item, String unit, long unitS, lo
         NONE(null, null),
         SALE(TaxAccount.UNSETTLED_RENT, TaxAccount.RENT),
         PURCHASE(TaxAccount.UNSETTLED_RENT, TaxAccount.PROVIDER_RENT),
+        /** Hours that the venue buys during its outage, and pays out of its commissions. */
+        OUTAGE(TaxAccount.COMMISSIONS, TaxAccount.COMMISSIONS),
         FEE(TaxAccount.FEES, TaxAccount.FEES),
         COMMISSION(TaxAccount.COMMISSIONS, TaxAccount.COMMISSIONS),
         /** A venue without a role owes the tax that it states on rent, although the provider gets that rent. */

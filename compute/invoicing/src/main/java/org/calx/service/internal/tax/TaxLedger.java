@@ -82,7 +82,7 @@ public record TaxLedger(Transaction sql) {
     private void post(Heading heading, LocalDate date, TaxAccount source, Gross gross, Net net) {
         long taxMicros = gross.taxMicros(net);
         Posting posting = heading.posting();
-        if (posting == Posting.PURCHASE) {
+        if (posting == Posting.PURCHASE || posting == Posting.OUTAGE) {
             transfer(date, heading.currency(), posting.net, source, net.micros());
             transfer(date, heading.currency(), TaxAccount.INPUT_TAX, source, taxMicros);
         } else if (posting != Posting.NONE) {

@@ -201,20 +201,24 @@ public final class TaxRules {
 
     private TaxTerms terms(TaxStatus seller, TaxStatus buyer, long timeS) {
         if (seller.country().equals(buyer.country()) || !buyer.hasTaxId() && ratesBps.containsKey(buyer.country())) {
-            return taxedIn(buyer.country(), seller, timeS);
+            return taxedIn(buyer.country(), seller, buyer, timeS);
         }
         if (buyer.inEu() && buyer.hasTaxId()) {
             return new TaxTerms(Category.REVERSE_CHARGE, 0, seller, buyer);
         }
         return buyer.inEu() && seller.inEu()
-                ? taxedIn(seller.country(), seller, timeS)
+                ? taxedIn(seller.country(), seller, buyer, timeS)
                 : new TaxTerms(Category.ABROAD, 0, seller, buyer);
     }
 
-    private TaxTerms taxedIn(String country, TaxStatus seller, long timeS) {
+    private TaxTerms taxedIn(String country, TaxStatus seller, TaxStatus buyer, long timeS) {
         NavigableMap<Long, Long> rates = ratesBps.get(country);
         return rates == null
                 ? new TaxTerms(Category.UNKNOWN_RATE, 0, seller, TaxStatus.UNKNOWN)
-                : new TaxTerms(Category.STANDARD, rates.floorEntry(timeS).getValue(), seller, TaxStatus.UNKNOWN);
+                : new TaxTerms(
+                        Category.STANDARD,
+                        rates.floorEntry(timeS).getValue(),
+                        seller,
+                        new TaxStatus(buyer.country(), ""));
     }
 }

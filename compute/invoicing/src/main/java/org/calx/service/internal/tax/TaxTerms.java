@@ -7,7 +7,7 @@ import java.math.RoundingMode;
  * How a charge is taxed. It is fixed when the charge is booked, and a paper holds only charges with the same terms.
  *
  * @param bps the rate, in hundredths of a percent
- * @param buyer {@link TaxStatus#UNKNOWN} unless the buyer's status is why no tax is charged
+ * @param buyer {@link TaxStatus#UNKNOWN} unless the tax rests on it; only its country if tax is charged
  */
 public record TaxTerms(Category category, long bps, TaxStatus seller, TaxStatus buyer) {
     /** For a payout statement, and for all charges of a venue that states no tax. */
@@ -54,9 +54,9 @@ public record TaxTerms(Category category, long bps, TaxStatus seller, TaxStatus 
         return gross.taxMicros(netOf(gross));
     }
 
-    /** The part of an amount by which the tax of these terms exceeds that of others on the same net price; else 0. */
+    /** The part of an amount by which the tax of these terms exceeds that of others on the same net price; negative if it is less. */
     public long excessOver(TaxTerms others, Gross gross) {
-        return share(gross.micros(), Math.max(0, bps - others.bps));
+        return share(gross.micros(), bps - others.bps);
     }
 
     private long share(long gross, long partBps) {
@@ -64,6 +64,19 @@ public record TaxTerms(Category category, long bps, TaxStatus seller, TaxStatus 
                 .multiply(BigDecimal.valueOf(partBps))
                 .divide(BigDecimal.valueOf(WHOLE_BPS + bps), 0, RoundingMode.HALF_UP)
                 .longValueExact();
+    }
+
+    /** The rate that a charge on these terms includes. */
+    public TaxRate included() {
+        return new TaxRate(bps);
+    }
+
+    /** Whether a paper on these terms may name this buyer. Within the seller's country, its tax number makes no difference. */
+    boolean fitsBuyer(TaxStatus named) {
+        boolean isDomestic = category == Category.STANDARD && buyer.country().equals(seller.country());
+        return isDomestic
+                ? named.country().equals(buyer.country())
+                : buyer.equals(TaxStatus.UNKNOWN) || buyer.equals(named);
     }
 
     /** Such as 0.19. */

@@ -11,6 +11,7 @@ import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
+import tools.jackson.databind.JsonNode;
 
 /** Venues with VAT whose rate changes in mid-story, and customers in several countries. */
 public final class TaxArea implements Area {
@@ -88,10 +89,27 @@ public final class TaxArea implements Area {
                         0.2,
                         TaxArea::issue,
                         "private/grid.issue_open_papers",
-                        "private/records.issue_open_papers"));
+                        "private/records.issue_open_papers",
+                        "private/grid.record_provider_tax"));
+    }
+
+    private static void payProviders(Turn turn) {
+        for (JsonNode owed : turn.world().staff().call("private/grid.get_provider_tax", "")) {
+            if (owed.get("amount").decimalValue().signum() > 0) {
+                turn.world()
+                        .staff()
+                        .call(
+                                "private/grid.record_provider_tax",
+                                "'account_id': %s, 'amount': %s, 'reference': '%s'",
+                                owed.get("account_id"),
+                                owed.get("amount"),
+                                turn.world().today());
+            }
+        }
     }
 
     private static void issue(Turn turn) {
+        payProviders(turn);
         turn.call("private/grid.issue_open_papers", "");
         turn.call("private/records.issue_open_papers", "");
     }

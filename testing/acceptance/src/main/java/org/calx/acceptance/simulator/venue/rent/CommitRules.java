@@ -64,12 +64,16 @@ record CommitRules(Commit commit, Sales sales) {
                             paid,
                             leg -> leg.from().accountId() == leg.to().accountId()
                                     && !Commit.SOLD_RENT.equals(leg.purpose()));
-            fees.expectPlainFee(lostMicros(GridEntryType.RELEASE_FEE, lease));
+            // The lost charge took the fee from held cash, with at most the tax that it includes.
+            long heldMicros =
+                    GridStore.sumMicros(commit.store.lostEntries(GridEntryType.RELEASE_FEE, lease), leg -> !leg.from()
+                            .isOwed());
+            fees.expectPlainFee(Math.clamp(lease.feeMicros, heldMicros, Vat.grossMicros(lease, heldMicros)));
         }
         new TermRules(commit).check(change);
         new HoldRules(commit).checkLease(before, lease);
         new DamageRules(commit, sales, before, lease).checkFixedRises();
-        sales.outages.expectDebts(lease);
+        sales.outages.expectDebts(before, lease);
         fees.expectFee();
         fees.expectRefund();
         usage.expectCorrection();
@@ -111,13 +115,17 @@ record CommitRules(Commit commit, Sales sales) {
         }
         if (lease != null && change.before().depositMicros == 0) {
             commit.requireEqual(
-                    "wrong-price", lease, lease.priceMicros(), conversion.indexMicros + conversion.basisMicros);
+                    "wrong-price",
+                    lease,
+                    lease.priceMicros(),
+                    Vat.grossMicros(lease, conversion.indexMicros + conversion.basisMicros));
             commit.expectHold(
                     GridEntryType.CONTRACT_HOLD,
                     conversion,
                     conversion.seller,
                     ContractTerms.percent(
-                            Hours.rentMicros(lease, lease.startS, lease.endS), conversion.depositPercent));
+                            Vat.netMicros(lease, Hours.rentMicros(lease, lease.startS, lease.endS)),
+                            conversion.depositPercent));
         }
         commit.requireEqual(
                 "wrong-security",
@@ -148,8 +156,8 @@ record CommitRules(Commit commit, Sales sales) {
                                             lease,
                                             cluster.accountId,
                                             lease.accountId,
-                                            commit.shown.minFeeMicros(
-                                                    Math.ceilDiv(rentMicros, lease.units) * node.units));
+                                            commit.shown.minFeeMicros(Vat.netMicros(
+                                                    lease, Math.ceilDiv(rentMicros, lease.units) * node.units)));
                                 }));
             }
         }

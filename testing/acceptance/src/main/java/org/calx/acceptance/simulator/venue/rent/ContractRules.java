@@ -122,8 +122,8 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
         ContractTerms terms = new ContractTerms(commit, contract);
         Predicate<FirmContract.Month> isCancelled = month -> month.leaseId == 0;
         FirmContract signed = commit.store.contracts.get(tender.contractId);
-        long riseMicros =
-                Hours.costMicros(signed.priceMicros - contract.priceMicros, terms.sum(isCancelled, terms::unitS));
+        long riseMicros = Hours.costMicros(
+                netPriceMicros(signed) - netPriceMicros(contract), terms.sum(isCancelled, terms::unitS));
         long lossMicros = tender.isSale ? -riseMicros : riseMicros;
         long chargedMicros = Math.max(0, test.lossMicros);
         long micros = Math.clamp(lossMicros, 0, chargedMicros + test.depositMicros) - chargedMicros;
@@ -192,9 +192,10 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 continue;
             }
             long micros = new ContractTerms(commit, contract).adjustmentMicros(period, period.deliveredUnitS);
-            Sales.Sale sale = sale(GridEntryType.INDEX_ADJUSTMENT, Math.abs(micros), period.startS);
+            Sales.Sale sale =
+                    sale(GridEntryType.INDEX_ADJUSTMENT, Vat.grossMicros(contract, Math.abs(micros)), period.startS);
             if (micros > 0) {
-                sales.taxes.sell(sale, 0);
+                micros = sales.taxes.sell(sale, 0);
                 long taxMicros = sales.taxes.take(sale.payeeId(), 0, Math.min(micros, before.buyer.heldMicros));
                 sales.expect(sale, Commit.TAX, HouseAccount.FEES, taxMicros);
                 sales.expect(sale, Commit.OWN, sale.payeeId(), micros - taxMicros);
@@ -230,5 +231,10 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
     private void expectFromBuyer(GridEntryType type, long micros) {
         commit.expect(type, contract, contract.accountId, contract.provider.accountId, Math.max(0, micros));
         commit.expect(type, contract, contract.provider.accountId, contract.accountId, Math.max(0, -micros));
+    }
+
+    /** A basis is net already. */
+    private static long netPriceMicros(FirmContract deal) {
+        return deal.indexPeriods.isEmpty() ? Vat.netMicros(deal, deal.priceMicros) : deal.priceMicros;
     }
 }

@@ -35,7 +35,16 @@ record ContractTerms(Commit commit, FirmContract contract) {
     }
 
     long priceMicros(FirmContract.Month month) {
-        return month.priceMicros == null ? replacementMicros(month) : month.priceMicros;
+        return month.priceMicros == null ? replacementMicros(month) : Vat.netMicros(contract, month.priceMicros);
+    }
+
+    long grossPriceMicros(FirmContract.Month month) {
+        return month.priceMicros == null ? Vat.grossMicros(contract, replacementMicros(month)) : month.priceMicros;
+    }
+
+    /** The cash that is held for a month, which includes tax. */
+    long instalmentMicros(FirmContract.Month month) {
+        return Math.ceilDiv(grossPriceMicros(month) * unitS(month), Hours.HOUR_S);
     }
 
     long moveMicros(FirmContract.Month month) {
@@ -144,7 +153,7 @@ record ContractTerms(Commit commit, FirmContract contract) {
                 + sum(
                         month -> month.cancelledBy == ContractSide.BUYER,
                         month -> Hours.costMicros(
-                                month.priceMicros,
+                                priceMicros(month),
                                 Math.clamp(contract.gpus * (commit.nowS - month.startS), 0, unitS(month))));
         if (contract.runOnS != 0 && !contract.hasUnpaidMonths()) {
             micros += Math.max(

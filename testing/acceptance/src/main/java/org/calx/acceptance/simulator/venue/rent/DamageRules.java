@@ -82,7 +82,9 @@ record DamageRules(Commit commit, Sales sales, Lease before, Lease lease) {
         if (contract() != null
                 && unitS * ShownTerms.WHOLE_PERCENT > lease.units * Math.min(toS - fromS, MAX_CHARGE_S)) {
             long minMicros = contract().isTendered()
-                    ? contract().monthOf(lease).priceMicros * MIN_CREDIT_PERCENT / ShownTerms.WHOLE_PERCENT
+                    ? Vat.netMicros(lease, contract().monthOf(lease).priceMicros)
+                            * MIN_CREDIT_PERCENT
+                            / ShownTerms.WHOLE_PERCENT
                     : 0;
             expect(lease, Math.max(minMicros, fixedRiseMicros.orElse(riseMicros(fromS, toS))), unitS);
         }
@@ -108,9 +110,10 @@ record DamageRules(Commit commit, Sales sales, Lease before, Lease lease) {
             holders.addAll(new Chain(held).links(costMicros, held.priceMicros()));
         }
         holders.add(new Chain.Link(held.accountId, "rent", held.priceMicros(), costMicros + riseMicros));
-        long topMicros = costMicros + riseMicros;
+        long netCostMicros = Vat.netMicros(held, costMicros);
+        long topMicros = netCostMicros + riseMicros;
         for (Chain.Link holder : holders.reversed()) {
-            long bottomMicros = Math.clamp(holder.boughtMicros(), costMicros, topMicros);
+            long bottomMicros = Math.clamp(Vat.netMicros(held, holder.boughtMicros()), netCostMicros, topMicros);
             sales.expectDebt(
                     GridEntryType.DAMAGES,
                     contract() == null ? lease : contract(),

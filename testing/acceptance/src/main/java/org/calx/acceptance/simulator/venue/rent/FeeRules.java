@@ -47,7 +47,7 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
     private void expectFee(long fromS, long toS) {
         long unitS = before.units * (toS - fromS);
         long rentMicros = Hours.rentMicros(before, fromS, toS);
-        long fallMicros = Hours.costMicros(-damages().moveMicros(fromS, toS), unitS);
+        long fallMicros = Vat.grossMicros(lease, Hours.costMicros(-damages().moveMicros(fromS, toS), unitS));
         if (before.origin != Lease.Origin.RESALE) {
             expectPlainFee(feeMicros(fallMicros, rentMicros));
             return;
@@ -75,6 +75,7 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
     }
 
     void expectPlainFee(long micros) {
+        commit.requireEqual("grid.release_fee", lease, lease.feeMicros, micros);
         sales.expect(new Sales.Sale(
                 GridEntryType.RELEASE_FEE, lease, lease.accountId, lease.seller, micros, commit.nowS, true));
     }
@@ -138,16 +139,15 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
                 Hours.usedUnitS(lease, fromS, toS),
                 isUpheld ? 0 : Hours.usedUnitS(before, fromS, toS));
         if (isUpheld && before.isFeeDisputed) {
-            long feeMicros = GridStore.sumMicros(
-                    commit
-                            .store
-                            .entries(GridEntryType.RELEASE_FEE, lease)
-                            .filter(entry -> entry.period().fromS() >= lease.endS)
-                            .reduce((_, later) -> later)
-                            .stream(),
-                    _ -> true);
+
             sales.expectRefund(new Sales.Sale(
-                    GridEntryType.FEE_REFUND, lease, lease.accountId, lease.seller, feeMicros, before.feeS, true));
+                    GridEntryType.FEE_REFUND,
+                    lease,
+                    lease.accountId,
+                    lease.seller,
+                    before.feeMicros,
+                    before.feeS,
+                    true));
             if (before.released != null) {
                 damages()
                         .expect(

@@ -155,7 +155,7 @@ record HoldRules(Commit commit) {
                     .filter(each -> each.endS > order.window.startS())
                     .findFirst()
                     .orElseThrow();
-            hourlyMicros = Math.max(0, new ContractTerms(commit, contract).priceMicros(month) - order.priceMicros);
+            hourlyMicros = Math.max(0, new ContractTerms(commit, contract).grossPriceMicros(month) - order.priceMicros);
         }
         long micros = Hours.costMicros(
                 hourlyMicros,

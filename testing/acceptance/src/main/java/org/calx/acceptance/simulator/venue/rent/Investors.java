@@ -129,11 +129,20 @@ final class Investors {
     }
 
     private long feesMicros(Lease lease, int providerId) {
-        long billedMicros = GridStore.sumMicros(store.entries(GridEntryType.RELEASE_FEE, lease), leg -> "rent"
-                        .equals(leg.from().name()))
+        long billedMicros = GridStore.sumMicros(
+                        store.entries(GridEntryType.RELEASE_FEE, lease),
+                        leg -> "rent".equals(leg.from().name())
+                                || leg.from().isOwed()
+                                        && store.ownerId(GridDeals.of(lease), leg.from()) == lease.accountId)
                 - GridStore.sumMicros(store.entries(GridEntryType.FEE_REFUND, lease), _ -> true);
-        return (lease.isOver() && lease.seller == providerId ? billedMicros : 0)
-                + lease.paidMicros.getOrDefault("FEE " + providerId, 0L);
+        // Taxes has checked these amounts when they were billed.
+        long taxMicros = billedMicros == 0
+                ? 0
+                : commit.sql.number(
+                        "SELECT SUM(t.micros) FROM charge c JOIN charge_tax t ON t.charge = c.id WHERE lease = ? AND kind = 'FEE'",
+                        lease.id);
+        return (lease.isOver() && lease.seller == providerId ? billedMicros - taxMicros : 0)
+                + Vat.netMicros(lease, lease.paidMicros.getOrDefault("FEE " + providerId, 0L));
     }
 
     /** The provider of a firm lease owes the rent of all past hours. Any other owes that of the hours which it has delivered. */
@@ -153,6 +162,6 @@ final class Investors {
                                 : Hours.usedUnitS(node, fromS, toS));
             }
         }
-        return priceSeconds / Hours.HOUR_S + lease.undeliveredMicros;
+        return Vat.netMicros(lease, priceSeconds / Hours.HOUR_S + lease.undeliveredMicros) + lease.outageMicros;
     }
 }

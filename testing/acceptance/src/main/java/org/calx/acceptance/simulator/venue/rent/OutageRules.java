@@ -1,6 +1,8 @@
 package org.calx.acceptance.simulator.venue.rent;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.calx.core.ledger.HouseAccount;
@@ -21,7 +23,8 @@ final class OutageRules {
     }
 
     /** The hours cost the provider's own price, up to the curve. Their number is compared with the machines each evening. */
-    void expectDebts(Lease lease) {
+    void expectDebts(Lease before, Lease lease) {
+        List<Long> rentsMicros = new ArrayList<>();
         commit.entries(GridEntryType.OUTAGE_USAGE, lease).forEach(entry -> {
             Period period = entry.period();
             lease.placements.stream()
@@ -32,10 +35,13 @@ final class OutageRules {
                     .findFirst()
                     .ifPresent(node -> {
                         long priceMicros = Math.min(
-                                Objects.requireNonNullElse(node.costMicros, lease.priceMicros()),
+                                Vat.netMicros(lease, Objects.requireNonNullElse(node.costMicros, lease.priceMicros())),
                                 commit.curve.meanMicros(period.fromS(), period.toS()));
-                        long micros = Hours.costMicros(
+                        long netMicros = Hours.costMicros(
                                 priceMicros, Math.min(period.quantity(), node.units * (period.toS() - period.fromS())));
+                        long micros = Vat.convertMicros(
+                                netMicros, 0, new Taxes(commit).purchaseBps(node.payee, period.fromS()));
+                        rentsMicros.add(netMicros);
                         commit.expect(
                                 GridEntryType.OUTAGE_USAGE,
                                 entry.deal(),
@@ -46,6 +52,11 @@ final class OutageRules {
                         addedMicros.merge(node.payee, micros, Long::sum);
                     });
         });
+        commit.requireEqual(
+                "wrong-sold-rent",
+                lease,
+                lease.outageMicros,
+                rentsMicros.stream().reduce(before.outageMicros, Long::sum));
     }
 
     /** Takes up to this much off the debt to a provider, unless it is overdue and so the operator's to pay. */

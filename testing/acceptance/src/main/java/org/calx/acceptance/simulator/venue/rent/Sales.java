@@ -13,7 +13,7 @@ final class Sales {
     /**
      * One payment for something that is supplied.
      *
-     * @param micros with tax
+     * @param micros at the deal's prices, with the tax that they include
      * @param suppliedS the time whose tax rates apply
      * @param isBilled whether it is on the buyer's bill
      */
@@ -50,10 +50,13 @@ final class Sales {
         long netMicros = sale.micros;
         if (sale.payerId != sale.payeeId) {
             long commissionMicros = sale.type == GridEntryType.USAGE
-                    ? sale.micros * commit.shown.commissionBps / ShownTerms.WHOLE_BPS
+                    ? taxes.commissionBaseMicros(sale) * commit.shown.commissionBps / ShownTerms.WHOLE_BPS
                     : 0;
-            taxes.sell(sale, commissionMicros);
-            long taxMicros = taxes.take(sale.payeeId, -commissionMicros, sale.micros - commissionMicros);
+            long chargeMicros = taxes.sell(sale, commissionMicros);
+            // No cash is held for tax above the deal's rate.
+            netMicros = Math.min(chargeMicros, sale.micros);
+            expect(sale, Commit.TAX, sale.payeeId, chargeMicros - netMicros);
+            long taxMicros = taxes.take(sale.payeeId, -commissionMicros, netMicros - commissionMicros);
             long leftMicros = commissionMicros + Math.min(0, taxMicros);
             long outageMicros = outages.take(sale.payeeId, leftMicros);
             expect(sale, Commit.OUTAGE, sale.payeeId, outageMicros);
@@ -79,8 +82,8 @@ final class Sales {
     void expectRefund(Sale sale) {
         if (sale.payerId == sale.payeeId) {
             expect(sale, Commit.OWN, sale.payerId, sale.micros);
-        } else if (expectDebt(sale.type, sale.deal, sale.payeeId, sale.payerId, sale.micros)) {
-            taxes.refund(sale);
+        } else if (expectDebt(sale.type, sale.deal, sale.payeeId, sale.payerId, 0)) {
+            commit.expect(sale.type, sale.deal, sale.payeeId, sale.payerId, taxes.refund(sale));
         }
     }
 

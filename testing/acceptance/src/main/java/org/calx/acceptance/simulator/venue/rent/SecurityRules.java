@@ -61,7 +61,7 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
         Predicate<FirmContract.Month> isLater = month -> month != contract.months.getFirst();
         long micros = 0;
         if (party.pendingRentMicros > 0) {
-            micros = terms().rentMicros(contract.months.stream()
+            micros = terms().instalmentMicros(contract.months.stream()
                     .filter(FirmContract.Month::isUnpaid)
                     .findFirst()
                     .orElseThrow());
@@ -148,9 +148,9 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
                         month.priceMicros,
                         contract.pricing == ContractPricing.FIXED
                                 ? contract.priceMicros
-                                : terms().replacementMicros(month));
+                                : Vat.grossMicros(contract, terms().replacementMicros(month)));
             }
-            dueMicros += contract.isTendered() && month.leaseId != old.leaseId ? terms().rentMicros(month) : 0;
+            dueMicros += contract.isTendered() && month.leaseId != old.leaseId ? terms().instalmentMicros(month) : 0;
         }
         Pocket security = Pocket.held(GridDeals.of(contract), "security", contract.accountId);
         commit.requireEqual(
@@ -163,8 +163,10 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
         if (before.months.isEmpty()
                 && contract.isTendered()
                 && commit.store.tenders.get(contract.tenderId).replacedId == 0) {
-            long curveMicros = contract.pricing == ContractPricing.FIXED ? terms().meanCurveMicros(0) : 0;
-            commit.requireEqual("wrong-basis", contract, contract.basisMicros, contract.priceMicros - curveMicros);
+            long basisMicros = contract.pricing == ContractPricing.FIXED
+                    ? Vat.netMicros(contract, contract.priceMicros) - terms().meanCurveMicros(0)
+                    : contract.priceMicros;
+            commit.requireEqual("wrong-basis", contract, contract.basisMicros, basisMicros);
         }
     }
 

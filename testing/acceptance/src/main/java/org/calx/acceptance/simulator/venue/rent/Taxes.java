@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.calx.acceptance.simulator.venue.money.TaxArea;
 import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.grid.internal.money.GridEntryType;
 import org.calx.service.internal.tax.BillingRegister;
 
 /** The VAT of a commit's sales: what the bills state, and what a venue as principal keeps back from sellers. */
@@ -27,20 +28,64 @@ final class Taxes {
         setup = commit.world.setup();
     }
 
-    /** Books a sale at the rates of the time of its supply. */
-    void sell(Sales.Sale sale, long commissionMicros) {
-        Status venue = new Status(TaxArea.country(setup), true);
-        Status seller = status(sale.payeeId());
-        // The preset for China states no tax number, so sellers abroad charge that venue as they do a consumer.
-        Status buyingVenue = new Status(venue.country, !setup.isChina());
-        Rates rates = new Rates(
-                rateBps(isPrincipal() ? venue : seller, status(sale.payerId()), sale.suppliedS()),
-                rateBps(seller, buyingVenue, sale.suppliedS()));
-        book(sale, rates, sale.micros(), commissionMicros);
+    /** Books a sale at the rates of the time of its supply, and returns what its payer is charged. */
+    long sell(Sales.Sale sale, long commissionMicros) {
+        long micros = chargeMicros(sale);
+        book(sale, new Rates(saleBps(sale), purchaseBps(sale.payeeId(), sale.suppliedS())), micros, commissionMicros);
+        return micros;
     }
 
-    /** Books a refund at the rates of what it refunds: the sales of that time first, then later ones, then earlier ones. */
-    void refund(Sales.Sale sale) {
+    /** The net amount with the payer's tax. The price of a certificate includes any rate. */
+    long chargeMicros(Sales.Sale sale) {
+        boolean isFinal = sale.type() == GridEntryType.GREEN_PURCHASE || sale.payerId() == sale.payeeId();
+        return isFinal ? sale.micros() : Vat.convertMicros(sale.micros(), Vat.includedBps(sale.deal()), saleBps(sale));
+    }
+
+    /** The part of a sale that some held cash pays for. */
+    long coveredMicros(Sales.Sale sale, long heldMicros) {
+        return Math.min(sale.micros(), chargeMicros(sale)) <= heldMicros
+                ? sale.micros()
+                : chargeMicros(sale) < sale.micros()
+                        ? Vat.convertMicros(heldMicros, saleBps(sale), Vat.includedBps(sale.deal()))
+                        : heldMicros;
+    }
+
+    /** An agent sells its service to the provider, so the commission has the provider's rate. */
+    long commissionBaseMicros(Sales.Sale sale) {
+        long bps = isPrincipal() ? saleBps(sale) : rateBps(venue(), status(sale.payeeId()), sale.suppliedS());
+        return Vat.convertMicros(sale.micros(), Vat.includedBps(sale.deal()), bps);
+    }
+
+    /** The rate that a provider charges the venue. */
+    long purchaseBps(int providerId, long timeS) {
+        // The preset for China states no tax number, so sellers abroad charge that venue as they do a consumer.
+        return rateBps(status(providerId), new Status(venue().country, !setup.isChina()), timeS);
+    }
+
+    /** The rate in a provider's listed prices. */
+    long listedBps(int providerId) {
+        return rentBps(providerId, 0, commit.nowS);
+    }
+
+    /** The rate of a new deal. Rates only rise, so its buyer pays the highest in its last second. */
+    long agreedBps(int providerId, int buyerId, long endS) {
+        return Math.max(listedBps(providerId), rentBps(providerId, buyerId, endS - 1));
+    }
+
+    private long saleBps(Sales.Sale sale) {
+        return rentBps(sale.payeeId(), sale.payerId(), sale.suppliedS());
+    }
+
+    private long rentBps(int sellerId, int buyerId, long timeS) {
+        return rateBps(isPrincipal() ? venue() : status(sellerId), status(buyerId), timeS);
+    }
+
+    private Status venue() {
+        return new Status(TaxArea.country(setup), true);
+    }
+
+    /** Books and returns a refund at the rates of what it refunds: the sales of that time first, then later ones, then earlier ones. */
+    long refund(Sales.Sale sale) {
         List<GridStore.Taxed> sold = commit.store
                 .taxed
                 .allBefore()
@@ -53,22 +98,29 @@ final class Taxes {
                 .filter(fromS -> fromS <= sale.suppliedS())
                 .reduce(0, Math::max);
         Comparator<GridStore.Taxed> earlierLast = Comparator.comparing(each -> each.fromS() < firstS);
+        long includedBps = Vat.includedBps(sale.deal());
         long leftMicros = sale.micros();
+        long refundMicros = 0;
         for (GridStore.Taxed part : sold.stream()
                 .sorted(earlierLast.thenComparing(GridStore.Taxed::fromS))
                 .toList()) {
-            long micros = Math.clamp(part.micros(), 0, leftMicros);
+            long dueMicros = Vat.convertMicros(leftMicros, includedBps, part.rates().saleBps);
+            long micros = Math.clamp(part.micros(), 0, dueMicros);
             book(sale, part.rates(), -micros, 0);
-            leftMicros -= micros;
+            refundMicros += micros;
+            leftMicros = Vat.convertMicros(dueMicros - micros, part.rates().saleBps, includedBps);
         }
         // The rest was never sold to this buyer, as with a contract's resold hours, and has the venue's own rate.
         long ownBps = TaxArea.rateBps(setup, TaxArea.country(setup), sale.suppliedS());
-        book(sale, new Rates(ownBps, ownBps), -leftMicros, 0);
+        long restMicros = Vat.convertMicros(leftMicros, includedBps, ownBps);
+        book(sale, new Rates(ownBps, ownBps), -restMicros, 0);
+        return refundMicros + restMicros;
     }
 
     private void book(Sales.Sale sale, Rates rates, long micros, long commissionMicros) {
         long grossBps = ShownTerms.WHOLE_BPS + rates.saleBps;
-        long keptBps = isPrincipal() ? Math.max(0, rates.saleBps - rates.purchaseBps) : 0;
+        boolean isIncluded = sale.type() == GridEntryType.GREEN_PURCHASE && rates.saleBps < rates.purchaseBps;
+        long keptBps = isPrincipal() && !isIncluded ? rates.saleBps - rates.purchaseBps : 0;
         sales++;
         billedMicros += sale.isBilled() ? micros * rates.saleBps / grossBps : 0;
         dueMicros.put(sale.payeeId(), dueMicros(sale.payeeId()) + (micros - commissionMicros) * keptBps / grossBps);

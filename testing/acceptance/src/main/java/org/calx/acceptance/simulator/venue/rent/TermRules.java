@@ -23,6 +23,7 @@ record TermRules(Commit commit) {
 
     void check(Mirror.Change<Lease> change) {
         Lease lease = change.after();
+        checkTaxRate(change.before(), lease);
         if (lease.origin == Lease.Origin.AUCTION || lease.origin == Lease.Origin.DELIVERY) {
             return;
         }
@@ -138,5 +139,24 @@ record TermRules(Commit commit) {
                 deal,
                 DEPOSIT_PERCENTS.indexOf(percent) >= best,
                 "has a deposit of " + percent + " %");
+    }
+
+    /** The rate in a deal's prices fixes their net value, so it never changes, and every part of the deal has it. */
+    private void checkTaxRate(Lease before, Lease lease) {
+        FirmContract contract = commit.store.contracts.get(lease.id);
+        long bps;
+        if (before != null || lease.contractId != 0) {
+            bps = Vat.includedBps(before != null ? before : commit.store.leases.get(lease.contractId));
+        } else if (lease.isOver() || lease.origin == Lease.Origin.AUCTION && contract == null) {
+            // A lost lease was agreed earlier, and nodes that are only set aside have no buyer.
+            return;
+        } else {
+            bps = new Taxes(commit)
+                    .agreedBps(lease.seller, contract == null ? lease.accountId : contract.accountId, lease.endS);
+        }
+        commit.requireEqual("wrong-tax", lease, Vat.includedBps(lease), bps);
+        if (contract != null) {
+            commit.requireEqual("wrong-tax", contract, Vat.includedBps(contract), bps);
+        }
     }
 }

@@ -61,9 +61,12 @@ record UsageRules(Commit commit, Sales sales, Lease before, Lease lease) {
             Map<Chain.Route, Long> paidMicros = new Chain(lease).usageMicros(fromS);
             for (Map.Entry<Chain.Route, Long> total :
                     new Chain(lease).usageMicros(toS).entrySet()) {
-                long micros = Math.min(heldMicros, total.getValue() - paidMicros.get(total.getKey()));
-                heldMicros -= micros;
-                sales.expect(sale(GridEntryType.USAGE, total.getKey(), micros, fromS));
+                long dueMicros = total.getValue() - paidMicros.get(total.getKey());
+                long micros = sales.taxes.coveredMicros(
+                        sale(GridEntryType.USAGE, total.getKey(), dueMicros, fromS), heldMicros);
+                Sales.Sale sale = sale(GridEntryType.USAGE, total.getKey(), micros, fromS);
+                heldMicros -= Math.min(micros, sales.taxes.chargeMicros(sale));
+                sales.expect(sale);
             }
             new DamageRules(commit, sales, before, lease).expectForSettled(fromS, toS);
             fromS = toS;
@@ -95,7 +98,8 @@ record UsageRules(Commit commit, Sales sales, Lease before, Lease lease) {
                 - lease.units * (lease.endS - lease.startS) / LOSS_ALLOWED_ONE_IN;
         long paidMicros = GridStore.sumMicros(commit.store.entries(type, lease), _ -> true)
                 - GridStore.sumMicros(commit.entries(type, lease), _ -> true);
-        long dueMicros = Hours.costMicros(Hours.priceMicros(lease, lease.startS), unitS) - paidMicros;
+        long dueMicros =
+                Hours.costMicros(Vat.netMicros(lease, Hours.priceMicros(lease, lease.startS)), unitS) - paidMicros;
         commit.expect(
                 type,
                 GridDeals.of(lease),

@@ -1,0 +1,33 @@
+package org.calx.acceptance.simulator.venue.rent;
+
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Lease;
+
+/** Takes VAT out of amounts and adds it, to the nearest micro, without the product's arithmetic. */
+public final class Vat {
+    private Vat() {}
+
+    /** Returns the rate that a lease's or a contract's prices include. A lost lease of a venue without tax has none. */
+    static long includedBps(Document deal) {
+        Long bps = deal instanceof Lease lease ? lease.taxBps : ((FirmContract) deal).taxBps;
+        return bps == null ? 0 : bps;
+    }
+
+    /** Returns an amount at a deal's prices without tax. */
+    public static long netMicros(Document deal, long micros) {
+        return convertMicros(micros, includedBps(deal), 0);
+    }
+
+    /** Returns a net amount at a deal's prices. */
+    static long grossMicros(Document deal, long micros) {
+        return convertMicros(micros, 0, includedBps(deal));
+    }
+
+    /** Returns the amount that has the same net value at another rate. */
+    static long convertMicros(long micros, long fromBps, long toBps) {
+        long divisor = ShownTerms.WHOLE_BPS + fromBps;
+        long scaled = Math.multiplyExact(Math.abs(micros), ShownTerms.WHOLE_BPS + toBps);
+        return Long.signum(micros) * ((scaled + divisor / 2) / divisor);
+    }
+}

@@ -1,0 +1,103 @@
+package org.calx.acceptance.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.calx.acceptance.process.InstalledVenue.Client;
+import org.calx.grid.client.HttpRpc;
+import org.calx.grid.client.SimulatedCluster;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** A new venue to which only German VAT is added. Its providers ask 2.975, which is 2.50 net. */
+@Tag("long")
+class NetOfTaxTest extends PriceStoryBase {
+    private static final String FRENCH = "FR32123456789";
+    private static final int RENTERS = 20;
+
+    @Test
+    void vatReachesOnlyTheBills() throws IOException {
+        venue = InstalledVenue.ofCheckout(folder);
+        venue.init("--start 2026-08-31T09:00:00Z");
+        Files.writeString(folder.resolve("v/venue.conf"), """
+                vat { role = principal, country = DE, rate = 0.19 }
+                vat.seller { name = Venue, address = Berlin, tax-id = DE123456789 }
+                """, StandardOpenOption.APPEND);
+        writePrices();
+        venue.up();
+        agents = new HttpRpc(venue.url());
+        Client investor = customer();
+        Client provider = provider("2.975");
+        provider("2.975");
+        provider("2.975");
+        List<Client> renters =
+                IntStream.range(0, RENTERS).mapToObj(_ -> customer()).toList();
+        Client officer = venue.client(0, "compliance");
+        IntStream.rangeClosed(1, accounts).forEach(account -> approve(officer, account));
+        Client german = renters.get(0);
+        Client french = renters.get(1);
+        register(german, "DE", "DE111111111");
+        register(french, "FR", FRENCH);
+        moveTo(1, "09:00");
+        for (Client renter : renters) {
+            clusters.forEach(SimulatedCluster::heartbeat);
+            call(
+                    renter,
+                    "private/grid.rent",
+                    "'model': 'H100', 'gpus': 8, 'hours': 8, 'request_id': 'r', 'max_price': 2.975");
+        }
+        moveTo(1, "09:01");
+        sellRent(provider, investor);
+        moveTo(1, "18:00");
+        moveTo(1, "20:30");
+        Poll.slowlyUntil("the index of rents is net", () -> prints().contains(",H100-RENT,2.500000,"));
+        moveTo(2, "02:00");
+
+        Poll.slowlyUntil("64 hours are billed", () -> billed(german) == 190.40 && billed(french) == 160);
+        assertThat(call(investor, "private/grid.get_fleet", "").get("earned").decimalValue())
+                .as("escrow pays all of the sold rent")
+                .isEqualByComparingTo("156");
+        register(german, "FR", FRENCH);
+        assertThat(call(german, "private/grid.issue_open_papers", "").toString())
+                .contains("DE111111111", "30.40")
+                .doesNotContain(FRENCH);
+    }
+
+    /** Sells the net rent of one lease, less the commission of 2.5 %. */
+    private void sellRent(Client provider, Client investor) {
+        JsonNode leaseId = call(provider, "private/grid.get_sales", "").findValue("lease_id");
+        JsonNode signed = call(provider, "private/grid.get_lease_statement", "'lease_id': %s", leaseId);
+        assertThat(signed.get("statement").asString()).contains("\"unpaid_micros\":160000000");
+        JsonNode offer = call(
+                provider,
+                "private/finance.offer_lease_receivable",
+                "'request_id': 's', 'terms': {'lease': %s, 'face': 156}",
+                signed);
+        call(
+                investor,
+                "private/calx.set_allowance",
+                "'currency': 'USD', 'amount': 156, 'agent_id': %s",
+                call(investor, "public/finance.get_info", "").get("agent_id"));
+        call(investor, "private/finance.buy_lease_receivable", "'request_id': 'b', 'id': %s", offer.findValue("id"));
+        moveTo(1, "09:10");
+    }
+
+    private static double billed(Client buyer) {
+        return call(buyer, "private/grid.get_leases", "").findValue("billed").asDouble();
+    }
+
+    private static void register(Client buyer, String country, String taxId) {
+        call(
+                buyer,
+                "private/grid.set_billing_details",
+                "'name': 'Firm', 'address': 'Main Street', 'country': '%s', 'tax_id': '%s'",
+                country,
+                taxId);
+    }
+}
