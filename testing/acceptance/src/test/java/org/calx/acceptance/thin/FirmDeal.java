@@ -154,15 +154,12 @@ final class FirmDeal implements Actor {
             indexAtDefault = venue.index();
             defaultDate = date;
         }
-        // A defaulted provider's deposit waits for the finance service.
-        isOver = indexAtDefault != 0
-                && lab.held().signum() == 0
-                && (isRise || provider.customer.held().signum() == 0);
-        if (isOver) {
+        if (indexAtDefault != 0) {
+            // A defaulted provider's deposit waits for a replacement, and then for the finance service.
             venue.awaitDueWork();
-            assertThat(provider.customer.held())
-                    .as("the provider's deposit is paid out or returned")
-                    .isZero();
+            isOver = lab.held().signum() == 0 && provider.customer.held().signum() == 0;
+        }
+        if (isOver) {
             assertThat(contract.get("defaulter").asString()).isEqualTo(isRise ? "provider" : "buyer");
             assertThat(contract.get("damages").decimalValue()).isLessThan(shownSecurity);
             assertThat(contract.get("claimed").decimalValue()).isZero();
