@@ -31,6 +31,7 @@ public final class Defaulters {
     private final AccountReports accountReports;
     private final Set<Integer> accountIds = new TreeSet<>();
 
+    /** Follows the declared defaults of this grid, including those that its store has. */
     public Defaulters(Grid grid, Escrow escrow, Leases leases, Fleets fleets, FirmContracts contracts) {
         this.grid = grid;
         this.escrow = escrow;
