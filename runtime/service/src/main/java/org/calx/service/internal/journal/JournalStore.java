@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.calx.model.Currency;
+import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;
 
 /** The tables of a service's journals: entries, their legs, and the balance of each pocket that holds cash. */
@@ -26,6 +28,8 @@ public record JournalStore(Transaction sql) {
             PRIMARY KEY (deal_kind, deal_number, account, entry));
         CREATE TABLE calx_pocket (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, name TEXT NOT NULL, account INTEGER NOT NULL,
             currency TEXT NOT NULL, micros BIGINT NOT NULL, PRIMARY KEY (deal_kind, deal_number, name, account, currency));
+        CREATE TABLE calx_recount (deal_kind TEXT NOT NULL, deal_number BIGINT NOT NULL, body TEXT NOT NULL,
+            PRIMARY KEY (deal_kind, deal_number));
         CREATE INDEX calx_pocket_account ON calx_pocket (account);
         ALTER TABLE calx_payment_link ADD COLUMN paying_deal TEXT;
         """;
@@ -109,6 +113,23 @@ public record JournalStore(Transaction sql) {
     void replaceBalances(DealId deal, List<Balance> balances) {
         sql.update("DELETE FROM calx_pocket WHERE " + OF_DEAL, deal.kind(), deal.number());
         balances.forEach(balance -> changeBalance(balance.pocket(), balance.currency(), balance.micros()));
+    }
+
+    /** Returns the sums that the audit has last stored for a deal. */
+    Optional<Recount.Checkpoint> checkpoint(DealId deal) {
+        return sql.first(
+                "SELECT body FROM calx_recount WHERE " + OF_DEAL,
+                row -> ApiJson.MAPPER.readValue(row.getString(1), Recount.Checkpoint.class),
+                deal.kind(),
+                deal.number());
+    }
+
+    void saveCheckpoint(DealId deal, Recount.Checkpoint checkpoint) {
+        sql.update(
+                "INSERT INTO calx_recount VALUES (?, ?, ?) ON CONFLICT (deal_kind, deal_number) DO UPDATE SET body = excluded.body",
+                deal.kind(),
+                deal.number(),
+                ApiJson.MAPPER.writeValueAsString(checkpoint));
     }
 
     /** Returns the deals that hold cash. */

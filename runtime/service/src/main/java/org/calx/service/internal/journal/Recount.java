@@ -15,12 +15,37 @@ final class Recount {
     private final Map<String, Long> debtsMicros = new LinkedHashMap<>();
     private long lastEntryId;
     private int lastStepEntries;
+    private int entriesSinceCheckpoint;
+
+    /** The sums of a deal's entries up to an id. A restart goes on from there. */
+    record Checkpoint(long lastEntryId, List<PocketSum> pockets, Map<String, Long> debtsMicros) {}
+
+    record PocketSum(String name, int accountId, Currency currency, long micros) {}
 
     private record Key(Pocket pocket, Currency currency) {}
 
-    Recount(Deals deals, DealId deal) {
+    Recount(Deals deals, DealId deal, JournalStore store) {
         this.deals = deals;
         this.deal = deal;
+        store.checkpoint(deal).ifPresent(this::resume);
+    }
+
+    private void resume(Checkpoint checkpoint) {
+        lastEntryId = checkpoint.lastEntryId;
+        debtsMicros.putAll(checkpoint.debtsMicros);
+        checkpoint.pockets.forEach(sum -> add(Pocket.held(deal, sum.name, sum.accountId), sum.currency, sum.micros));
+    }
+
+    /** Stores the sums once a restart would need more than one step for them. Call it only when the deal has no difference. */
+    void checkpointIfDue(JournalStore store) {
+        if (entriesSinceCheckpoint >= MAX_ENTRIES_PER_STEP) {
+            List<PocketSum> pockets = balances().stream()
+                    .map(sum ->
+                            new PocketSum(sum.pocket().name(), sum.pocket().accountId(), sum.currency(), sum.micros()))
+                    .toList();
+            store.saveCheckpoint(deal, new Checkpoint(lastEntryId, pockets, debtsMicros));
+            entriesSinceCheckpoint = 0;
+        }
     }
 
     /** Reads a bounded number of further entries, and returns whether it has reached the journal's end. */
@@ -38,6 +63,7 @@ final class Recount {
             lastEntryId = posted.id();
         }
         lastStepEntries = entries.size();
+        entriesSinceCheckpoint += lastStepEntries;
         return lastStepEntries < MAX_ENTRIES_PER_STEP;
     }
 

@@ -28,7 +28,7 @@ import org.calx.service.store.Transaction;
 
 /**
  * Audits a running service in rounds, a few deals and accounts at a time. Each difference is an open item until it has gone or an operator
- * has decided it. A round that finds none writes nothing.
+ * has decided it. A round that finds none writes only the checkpoints of long journals.
  */
 public final class SelfAudit implements Auditor {
     private static final int CHECKS_PER_SLICE = 32;
@@ -166,16 +166,21 @@ public final class SelfAudit implements Auditor {
 
     /** Returns false if the deal has more unread entries than one check may read. */
     private boolean checkDeal(Transaction sql, DealId deal) {
-        Recount recount = recounts.computeIfAbsent(deal, _ -> new Recount(deals, deal));
+        Recount recount = recountOf(sql, deal);
         if (!recount.advance(new JournalStore(sql))) {
             return false;
         }
-        report(
-                sql,
-                Recovery.AUDIT,
-                deal.toString(),
-                new DealCheck(sql, deals, deal, recount.balances(), recount.debtsMicros()).difference());
+        Optional<Difference> difference =
+                new DealCheck(sql, deals, deal, recount.balances(), recount.debtsMicros()).difference();
+        if (difference.isEmpty()) {
+            recount.checkpointIfDue(new JournalStore(sql));
+        }
+        report(sql, Recovery.AUDIT, deal.toString(), difference);
         return true;
+    }
+
+    private Recount recountOf(Transaction sql, DealId deal) {
+        return recounts.computeIfAbsent(deal, _ -> new Recount(deals, deal, new JournalStore(sql)));
     }
 
     /** Returns false if the account cannot be compared just now. */
@@ -201,8 +206,7 @@ public final class SelfAudit implements Auditor {
     private Optional<String> decideDeal(Transaction sql, OpenItem item, DecideItem decision) {
         DealId deal = dealOf(item);
         if (decision.decision() == ItemDecision.BOOK) {
-            Recount recount = recounts.computeIfAbsent(deal, _ -> new Recount(deals, deal))
-                    .finish(new JournalStore(sql));
+            Recount recount = recountOf(sql, deal).finish(new JournalStore(sql));
             DealCheck check = new DealCheck(sql, deals, deal, recount.balances(), recount.debtsMicros());
             requireUnchanged(item, check.difference());
             check.book(TimeUnit.NANOSECONDS.toSeconds(
