@@ -14,8 +14,9 @@ import java.util.Set;
  * market, and the next ones in turn in a large market. A comparison takes about a microsecond.
  */
 final class ChangeWatch {
-    private static final int MAX_LOOKED_UP = 128;
-    private static final int MAX_SWEPT = 256;
+    private static final int MAX_LOOKED_UP = 64;
+private static final int MAX_SWEPT_WHOLE = 256;
+private static final int SWEPT_IN_TURN = 64;
 
     private final List<Table<?>> tables;
     private final Set<Document> marked;
@@ -68,7 +69,8 @@ final class ChangeWatch {
         if (unswept.isEmpty()) {
             tables.forEach(table -> unswept.addAll(table.open()));
         }
-        for (int left = Math.min(MAX_SWEPT, unswept.size()); left > 0; left--) {
+        int count = unswept.size() <= MAX_SWEPT_WHOLE ? unswept.size() : SWEPT_IN_TURN;
+for (int left = count; left > 0; left--) {
             Document document = unswept.removeFirst();
             if (!document.matchesSnapshot()) {
                 tables.stream().filter(table -> table.holds(document)).forEach(table -> watched.put(document, table));
