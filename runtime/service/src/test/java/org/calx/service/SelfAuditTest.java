@@ -209,14 +209,14 @@ class SelfAuditTest implements Deals, DealHooks {
     }
 
     @Test
-    void theRoundsReachTheEndOfALongJournalAndWriteNothingWhileAllAgrees() {
+    void theRoundsReachTheEndOfALongJournalAndWriteOnlyItsCheckpoint() {
         begin(Engine.SQLITE);
         Entry move = new Entry(
                 LEASE, "funding", Period.NONE, Currency.USD, List.of(new Leg("rent", rent(LEASE), rent(LEASE), 1)));
         service.send((sql, payments) -> Collections.nCopies(450, move).forEach(new Journal(payments, sql)::post));
         long changes = service.storeChanges();
         service.run(RentingService.STEPS_PER_MINUTE * 2);
-        assertThat(service.storeChanges()).isEqualTo(changes);
+        assertThat(service.storeChanges()).as("one checkpoint").isEqualTo(changes + 1);
 
         documents.put(LEASE, 99L);
         service.run(RentingService.STEPS_PER_MINUTE * 2);

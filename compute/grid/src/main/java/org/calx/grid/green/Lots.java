@@ -14,8 +14,6 @@ import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.money.Posting;
-import org.calx.grid.internal.money.ProviderTax;
-import org.calx.grid.internal.money.Sale;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
@@ -135,8 +133,10 @@ record Lots(Grid grid, GridJournal journal, Kind kind, ObjLongConsumer<Lease> on
         Posting posting = journal.begin(GridEntryType.GREEN_PURCHASE, lease)
                 .hold(purpose(), lease.accountId, price, hold.micros());
         owed.forEach((seller, micros) -> {
-            Sale.offBill(grid, lease, kind.name, grid.nowS(), null).add(lease.accountId, seller, new Gross(micros), 0);
-            long taxMicros = new ProviderTax(grid).take(seller, 0, micros);
+            journal.sales()
+                    .offBill(lease, kind.name, grid.nowS(), null)
+                    .add(lease.accountId, seller, new Gross(micros), 0);
+            long taxMicros = journal.sales().providerTax().take(seller, 0, micros);
             Flow flow = new Flow(purpose(), lease.accountId, seller, Flow.Booking.NONE);
             posting.pay(flow, price, micros - taxMicros)
                     .pay(flow, Posting.Part.TAX, price, Commission.PAYEE_ID, taxMicros);

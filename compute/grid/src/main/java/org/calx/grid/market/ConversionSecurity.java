@@ -5,14 +5,24 @@ import org.calx.grid.internal.contracts.Deposits;
 import org.calx.grid.internal.money.GridJournal;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.BasisQuote;
 import org.calx.grid.state.Conversion;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 
 /** The deposit of a conversion's provider, from before the futures trade until its contract takes it over. */
-record ConversionSecurity(Grid grid, GridJournal journal) {
+record ConversionSecurity(
+        Transactions transactions,
+        ServiceRuntime runtime,
+        MarketPolicy policy,
+        Customers customers,
+        Table<BasisQuote> quotes,
+        GridJournal journal) {
     private static final int WHOLE_PERCENT = 100;
 
     /** Keeps the sum over an account's quotes within what an allowance can be. */
@@ -20,15 +30,15 @@ record ConversionSecurity(Grid grid, GridJournal journal) {
 
     /** Asks for the deposit, on a venue with firm leases. Returns whether it has. */
     boolean hold(Conversion conversion, Lease lease) {
-        if (grid.hasFirmLeases) {
-            grid.changed(conversion).depositPercent =
-                    new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(conversion.seller);
+        if (policy.hasFirmLeases()) {
+            transactions.changed(conversion).depositPercent =
+                    new Deposits(transactions, runtime, customers, customers.accounts()).percent(conversion.seller);
             long micros = lease.netMicros(lease.valueMicros(lease.startS, lease.endS))
                     / WHOLE_PERCENT
                     * conversion.depositPercent;
             journal.requestHold(Escrow.Kind.CONVERSION, Purpose.BOND, Held.deposit(conversion), micros);
         }
-        return grid.hasFirmLeases;
+        return policy.hasFirmLeases();
     }
 
     /** Returns the deposit of a conversion that yields no lease. */
@@ -38,19 +48,18 @@ record ConversionSecurity(Grid grid, GridJournal journal) {
 
     /** What an account should let the service hold for its quotes to sell: their deposits, and calls up to their rent. */
     long allowanceMicros(int accountId) {
-        long rentMicros = grid.quotes.open().stream()
-                .filter(quote -> grid.hasFirmLeases && quote.accountId == accountId && quote.side == OrderSide.SELL)
+        long rentMicros = quotes.open().stream()
+                .filter(quote -> policy.hasFirmLeases() && quote.accountId == accountId && quote.side == OrderSide.SELL)
                 .mapToLong(this::rentMicros)
                 .sum();
         return rentMicros
                 + rentMicros
                         / WHOLE_PERCENT
-                        * new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(accountId);
+                        * new Deposits(transactions, runtime, customers, customers.accounts()).percent(accountId);
     }
 
     private long rentMicros(BasisQuote quote) {
-        return grid.runtime
-                .venue()
+        return runtime.venue()
                 .listings()
                 .bySymbol(quote.symbol)
                 .map(future -> Math.clamp(

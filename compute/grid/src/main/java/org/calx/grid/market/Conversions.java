@@ -13,7 +13,6 @@ import org.calx.grid.api.Hedging.Convert;
 import org.calx.grid.api.Hedging.PriceConversion;
 import org.calx.grid.api.Hedging.QuoteBasis;
 import org.calx.grid.api.Trading.OrderSide;
-import org.calx.grid.internal.contracts.ContractRules;
 import org.calx.grid.internal.hedging.DeadQuotes;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Want;
@@ -60,8 +59,9 @@ public final class Conversions {
         this.matcher = matcher;
         this.leases = leases;
         journal = escrow.journal();
-        conversionSecurity = new ConversionSecurity(grid, journal);
-        rent = new ConversionRent(grid, leases, leases.settlement, conversionSecurity, new ContractRules(grid));
+        conversionSecurity =
+                new ConversionSecurity(grid, grid.runtime, grid.policy, grid.customers, grid.quotes, journal);
+        rent = new ConversionRent(grid, leases, leases.settlement, conversionSecurity, leases.contractRules);
         escrow.onAnswer(Escrow.Kind.CONVERSION, this::onHold);
         grid.onLoad(() -> hasAnswers = true);
         conversionViews = new ConversionViews(grid);

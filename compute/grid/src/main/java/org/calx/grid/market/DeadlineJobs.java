@@ -14,13 +14,18 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.JobDeadline;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Wish;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.account.Notice;
 import org.calx.service.method.ApiException;
 
@@ -32,33 +37,50 @@ final class DeadlineJobs {
     /** Bounds what is stored with a job. After that it waits for its fallback. */
     private static final int MAX_LEASES = 500;
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final Parties parties;
+    private final Table<Cluster> clusters;
+    private final Table<Lease> leaseTable;
+    private final Workloads workloads;
     private final Leases leases;
     private final JobMatcher machines;
     private final DeadlinePolicy learned = LearnedPolicy.bundled();
 
-    DeadlineJobs(Grid grid, Leases leases) {
-        this.grid = grid;
+    DeadlineJobs(
+            Transactions transactions,
+            GridClock clock,
+            Parties parties,
+            Table<Cluster> clusters,
+            Table<Lease> leaseTable,
+            Workloads workloads,
+            Leases leases) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.parties = parties;
+        this.clusters = clusters;
+        this.leaseTable = leaseTable;
+        this.workloads = workloads;
         this.leases = leases;
         machines = leases.jobMatcher;
     }
 
     /** Call it every second, before leases begin. */
     void doWork() {
-        long nowS = grid.nowS();
-        List<Job> due = grid.jobs.open().stream()
+        long nowS = clock.nowS();
+        List<Job> due = workloads.jobs().open().stream()
                 .filter(job -> job.deadline != null && job.deadline.reviewS <= nowS)
                 .sorted(Comparator.comparingLong(job -> job.deadline.reviewS))
                 .limit(MAX_REVIEWS_PER_CYCLE)
                 .toList();
         if (!due.isEmpty()) {
-            grid.transact(() -> {
+            transactions.transact(() -> {
                 due.forEach(this::review);
                 return null;
             });
         }
         if (Environment.isSimulated()) {
-            grid.leases.open().stream()
+            leaseTable.open().stream()
                     .filter(lease -> lease.use.hasDeadline && !lease.jobs.isEmpty())
                     .map(lease -> lease.endS - lease.jobs.getFirst().deadline.startS())
                     .filter(atS -> atS > nowS)
@@ -67,21 +89,22 @@ final class DeadlineJobs {
     }
 
     private void review(Job job) {
-        long nowS = grid.nowS();
-        Lease lease = grid.leases.get(job.leaseId);
+        long nowS = clock.nowS();
+        Lease lease = leaseTable.get(job.leaseId);
         if (lease != null && (!lease.isLive() || lease.pendingEndS > 0)) {
             return;
         }
         job.deadline.reviewS = nowS + REVIEW_EVERY_S;
         warnIfLate(job);
-        DeadlineLeases own = new DeadlineLeases(grid, leases, job);
+        DeadlineLeases own =
+                new DeadlineLeases(transactions, clock, clusters, leaseTable, workloads.states(), leases, job);
         own.fallback().ifPresent(own::shorten);
         if (lease == null || lease.preemptedS > 0 || lease.endS <= nowS) {
             return;
         }
         own.describe(lease);
-        grid.actor.set(job.accountId, job.userId);
-        if (!grid.isActive(job.accountId) || leavesBroken(own, lease) || nowS < job.deadline.retryS) {
+        parties.actor().set(job.accountId, job.userId);
+        if (!parties.customers().isActive(job.accountId) || leavesBroken(own, lease) || nowS < job.deadline.retryS) {
             return;
         }
         try {
@@ -90,7 +113,7 @@ final class DeadlineJobs {
             }
         } catch (ApiException e) {
             job.deadline.retryS = nowS + job.deadline.startS() / 2;
-            grid.changed(job).message = e.reason();
+            transactions.changed(job).message = e.reason();
         }
     }
 
@@ -98,14 +121,14 @@ final class DeadlineJobs {
     private boolean choose(DeadlineLeases own, Lease lease) {
         Job job = own.job();
         JobDeadline deadline = job.deadline;
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         Lease fallback = own.fallback().orElse(lease);
         long slackS = fallback.startS - nowS;
         boolean isWaiting = lease == fallback;
         if (!deadline.mayUseSpot
                 || slackS < DeadlineGuard.minRunS(deadline.startS())
                 || deadline.leftLeaseIds.size() >= MAX_LEASES
-                || grid.ownership.isPaused(job)
+                || parties.ownership().isPaused(job)
                 || lease.tier == Tier.SPOT
                 || lease.hasDrawsAfter(nowS)) {
             return false;
@@ -152,7 +175,7 @@ final class DeadlineJobs {
                         .orElseThrow(),
                 Optional.ofNullable(fallback.region),
                 0);
-        boolean isSimulated = grid.cluster(fallback.clusterId).simulated;
+        boolean isSimulated = clusters.require(fallback.clusterId).simulated;
         try {
             return Optional.of(machines.match(
                     job.accountId,
@@ -160,7 +183,7 @@ final class DeadlineJobs {
                     fallback.minShare.times(fallback.units),
                     job.needs,
                     job.nodes,
-                    cluster -> cluster.simulated == isSimulated && job.providers.allows(grid.clusters, cluster)));
+                    cluster -> cluster.simulated == isSimulated && job.providers.allows(clusters, cluster)));
         } catch (ApiException none) {
             return Optional.empty();
         }
@@ -169,7 +192,7 @@ final class DeadlineJobs {
     /** Gives up an early run whose machines stay broken, and such a fallback if another can be had. Returns whether it has. */
     private boolean leavesBroken(DeadlineLeases own, Lease lease) {
         JobDeadline deadline = own.job().deadline;
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         Optional<Lease> broken = own.fallback().filter(this::isBroken);
         boolean isRunBroken = lease.id != deadline.fallbackId && isDown(lease);
         deadline.brokenS = broken.isEmpty() && !isRunBroken ? 0 : deadline.brokenS == 0 ? nowS : deadline.brokenS;
@@ -188,18 +211,18 @@ final class DeadlineJobs {
     }
 
     private boolean isDown(Lease lease) {
-        return lease.fault != null || lease.current(grid.nowS()).stream().anyMatch(each -> each.node.isDown());
+        return lease.fault != null || lease.current(clock.nowS()).stream().anyMatch(each -> each.node.isDown());
     }
 
     private boolean isBroken(Lease fallback) {
         return isDown(fallback)
-                || fallback.current(grid.nowS()).stream()
-                        .anyMatch(each -> each.node.hasMaintenance(Math.max(grid.nowS(), each.fromS), each.toS));
+                || fallback.current(clock.nowS()).stream()
+                        .anyMatch(each -> each.node.hasMaintenance(Math.max(clock.nowS(), each.fromS), each.toS));
     }
 
     private boolean hasOtherFallback(DeadlineLeases own, Lease lease, Lease broken) {
         Job job = own.job();
-        long leftMicros = Math.max(0, own.budgetLeftMicros() - own.maxCostMicros(lease, grid.nowS()));
+        long leftMicros = Math.max(0, own.budgetLeftMicros() - own.maxCostMicros(lease, clock.nowS()));
         try {
             Match other = new DeadlineFallbacks(machines, job, job.wish.within(Amounts.decimal(leftMicros)))
                     .pick()
@@ -213,11 +236,11 @@ final class DeadlineJobs {
 
     private void warnIfLate(Job job) {
         JobDeadline deadline = job.deadline;
-        long fromS = job.state == JobState.RUNNING ? Math.max(job.startedS, deadline.checkpointS) : grid.nowS();
-        if (!deadline.isAtRisk && Math.max(grid.nowS(), fromS + deadline.leftS()) > deadline.dueS) {
-            grid.changed(job).deadline.isAtRisk = true;
+        long fromS = job.state == JobState.RUNNING ? Math.max(job.startedS, deadline.checkpointS) : clock.nowS();
+        if (!deadline.isAtRisk && Math.max(clock.nowS(), fromS + deadline.leftS()) > deadline.dueS) {
+            transactions.changed(job).deadline.isAtRisk = true;
             Notice notice = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState("deadline_at_risk");
-            grid.notifier.add(job.accountId, "job " + job.id + " deadline", notice);
+            parties.notifier().add(job.accountId, "job " + job.id + " deadline", notice);
         }
     }
 }

@@ -7,23 +7,34 @@ import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Match;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.JobDeadline;
 import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.WorkloadStates;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Digests;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /**
  * Moves a job with a deadline between its fallback and its early runs. What its leases have cost and can still cost never exceeds its
  * budget. All methods need an open transaction.
  */
-record DeadlineLeases(Grid grid, Leases leases, Job job) {
+record DeadlineLeases(
+        Transactions transactions,
+        GridClock clock,
+        Table<Cluster> clusters,
+        Table<Lease> leaseTable,
+        WorkloadStates workloadStates,
+        Leases leases,
+        Job job) {
     /** Rent is held at most this far ahead, since a preemption does not give the allowance back. */
     private static final long MAX_AHEAD_S = 2 * Amounts.HOUR_S;
 
@@ -34,23 +45,32 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
      *
      * @return whether the lease waits for its job's checkpoint, and must not end yet
      */
-    static boolean holdsBack(Grid grid, Leases leases, Lease lease) {
+    static boolean holdsBack(
+            Transactions transactions,
+            GridClock clock,
+            Table<Cluster> clusters,
+            Table<Lease> leaseTable,
+            Workloads workloads,
+            Leases leases,
+            Lease lease) {
         if (!lease.use.hasDeadline || !lease.isLive()) {
             return false;
         }
-        Job job = grid.jobs.get(lease.use.jobId);
+        Job job = workloads.jobs().get(lease.use.jobId);
         boolean isJobOver = job == null || !job.isOpen();
-        if (isJobOver || lease.jobs.isEmpty() && grid.nowS() >= lease.endS) {
+        if (isJobOver || lease.jobs.isEmpty() && clock.nowS() >= lease.endS) {
             // Nothing has run on it, so its money need not wait for a report.
             leases.cut(lease, lease.payableS);
             leases.end(lease, isJobOver ? "its job has ended" : "ended");
             return false;
         }
         return job.leaseId == lease.id
-                && (lease.preemptedS > 0 || grid.nowS() >= lease.endS)
+                && (lease.preemptedS > 0 || clock.nowS() >= lease.endS)
                 && (lease.pendingEndS > 0
                         || lease.preemptedS == 0 && leases.extensions.repeatLost(lease)
-                        || !new DeadlineLeases(grid, leases, job).leave(lease));
+                        || !new DeadlineLeases(
+                                        transactions, clock, clusters, leaseTable, workloads.states(), leases, job)
+                                .leave(lease));
     }
 
     /** Makes a new lease a job's fallback. */
@@ -61,15 +81,15 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
 
     /** Empty if it has lost its fallback. */
     Optional<Lease> fallback() {
-        return Optional.ofNullable(grid.leases.get(job.deadline.fallbackId)).filter(Lease::isLive);
+        return Optional.ofNullable(leaseTable.get(job.deadline.fallbackId)).filter(Lease::isLive);
     }
 
     /** Gives back the start of a fallback that has not begun, as far as saved work has made it needless or an outage has used it up. */
     void shorten(Lease fallback) {
-        long startS = Math.max(fallback.endS - job.deadline.fallbackS(), grid.nowS() - job.deadline.startS());
+        long startS = Math.max(fallback.endS - job.deadline.fallbackS(), clock.nowS() - job.deadline.startS());
         if (fallback.state == LeaseState.RESERVED && startS > fallback.startS && startS < fallback.endS) {
             fallback.current(fallback.startS).forEach(placement -> Draws.postpone(placement, startS));
-            grid.changed(fallback).begin(startS, fallback.priceMicros());
+            transactions.changed(fallback).begin(startS, fallback.priceMicros());
         }
     }
 
@@ -92,7 +112,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
 
     /** Time that is not reported counts in full. So do coming hours of the account's own, which it could still sell. */
     long maxCostMicros(Lease lease, long untilS) {
-        long pastS = Math.clamp(grid.nowS(), lease.startS, Math.max(lease.startS, untilS));
+        long pastS = Math.clamp(clock.nowS(), lease.startS, Math.max(lease.startS, untilS));
         long reportedS = lease.placements.stream()
                 .filter(each -> Math.max(each.fromS, each.completeS) < each.toS)
                 .mapToLong(each -> Math.max(each.fromS, each.completeS))
@@ -108,7 +128,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     /** Begins an early run of a job that waits on its fallback. */
     void start(Lease fallback, Match match) {
         leases.settlement.releaseSurplus(fallback);
-        String requestId = Digests.hex("job " + job.id) + "." + job.attempt + "." + grid.nowS();
+        String requestId = Digests.hex("job " + job.id) + "." + job.attempt + "." + clock.nowS();
         Lease lease = leases.rent(job.accountId, requestId, Lease.Origin.JOB, () -> match);
         lease.use.hasDeadline = true;
         job.isRequeued = true;
@@ -118,7 +138,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     /** Adds time to the job's lease before half of what it could have is gone. */
     void extend(Lease lease) {
         JobDeadline deadline = job.deadline;
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         RenewalRules renewals = leases.renewals;
         boolean isEarly = lease.id != deadline.fallbackId;
         long endS = Math.min(nowS + MAX_AHEAD_S, lease.endS + affordableS(lease, renewals.priceMicros(lease)));
@@ -144,7 +164,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
 
     /** Stops the job, which leaves its lease once its checkpoint is in. */
     void stop(Lease lease) {
-        leases.cut(lease, Math.clamp(grid.nowS(), lease.startS, lease.endS));
+        leases.cut(lease, Math.clamp(clock.nowS(), lease.startS, lease.endS));
         if (!leave(lease)) {
             leases.settlement.releaseSurplus(lease);
         }
@@ -153,7 +173,7 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     /** Returns false while the job's checkpoint is awaited. */
     private boolean leave(Lease lease) {
         JobDeadline deadline = job.deadline;
-        WorkloadStates states = grid.workloads;
+        WorkloadStates states = workloadStates;
         boolean hasBegun = lease.state == LeaseState.RUNNING;
         long endS = !hasBegun ? lease.startS : lease.preemptedS > 0 ? lease.preemptedS : lease.endS;
         long costMicros = maxCostMicros(lease, endS);
@@ -177,8 +197,8 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
                 states.interrupt(job, "it moves to other machines with its checkpoint");
             }
             if (job.isDelivering()
-                    && !grid.cluster(lease.clusterId).isSilent()
-                    && grid.nowS() < grid.outages().endS(job.interruptedS, deadline.startS())) {
+                    && !clusters.require(lease.clusterId).isSilent()
+                    && clock.nowS() < clock.outages().endS(job.interruptedS, deadline.startS())) {
                 return false;
             }
             states.restart(job, null);
@@ -194,10 +214,10 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     /** The queue books a new fallback. */
     private void requeue(Lease lease) {
         lease.jobs.remove(job);
-        grid.changed(job).leaseId = 0;
-        job.submittedS = grid.nowS();
+        transactions.changed(job).leaseId = 0;
+        job.submittedS = clock.nowS();
         // It is part of the next lease's request id.
-        job.retryS = Math.max(job.retryS + 1, grid.nowS());
+        job.retryS = Math.max(job.retryS + 1, clock.nowS());
     }
 
     /** Takes a lease whose rent the exchange has not held. After an early run's, the job waits on its fallback again. */
@@ -205,14 +225,14 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
         fallback().ifPresent(found -> {
             move(lease, found);
             job.message = reason;
-            job.deadline.retryS = grid.nowS()
-                    + Math.max(job.deadline.startS(), Math.min(MAX_AHEAD_S, (found.startS - grid.nowS()) / 2));
+            job.deadline.retryS = clock.nowS()
+                    + Math.max(job.deadline.startS(), Math.min(MAX_AHEAD_S, (found.startS - clock.nowS()) / 2));
         });
     }
 
     private void move(Lease from, Lease to) {
-        grid.changed(from).jobs.remove(job);
-        LeaseUse.assign(grid.changed(to), grid.changed(job));
+        transactions.changed(from).jobs.remove(job);
+        LeaseUse.assign(transactions.changed(to), transactions.changed(job));
         to.jobs.add(job);
         job.message = null;
         describe(to);
@@ -222,11 +242,11 @@ record DeadlineLeases(Grid grid, Leases leases, Job job) {
     void describe(Lease lease) {
         String activity = lease.id != job.deadline.fallbackId
                 ? (lease.tier == Tier.SPOT ? "it has spot hours" : "it has standard hours until spot is worth a move")
-                : lease.startS > grid.nowS()
+                : lease.startS > clock.nowS()
                         ? "it waits at no cost, at most until " + Instant.ofEpochSecond(lease.startS)
                         : "it has its reserved hours";
         if (!activity.equals(job.deadline.activity)) {
-            grid.changed(job).deadline.activity = activity;
+            transactions.changed(job).deadline.activity = activity;
         }
     }
 }

@@ -54,7 +54,8 @@ public final class Forwards {
         this.grid = grid;
         this.leases = leases;
         this.matcher = matcher;
-        reservations = new Reservations(grid, leases, matcher);
+        reservations = new Reservations(
+                grid, grid.clock, grid.runtime, grid.clusters, grid.tenancies, grid.contracts, leases, matcher);
     }
 
     /** Follows a change of providers' sales or of deliveries at once, before anything else can take their machines. */

@@ -44,6 +44,7 @@ public final class LeaseBook {
     private final Matcher matcher;
     private final Leases leases;
     private final LeaseParts parts;
+    private final OfferParts offerParts;
     private final NewOrders newOrders;
     private final GridJournal journal;
     private final BookTrades trades;
@@ -73,7 +74,8 @@ public final class LeaseBook {
                 grid.clusters,
                 new UserBudgets(grid),
                 matcher);
-        parts = new LeaseParts(grid, leases, settlement);
+        parts = new LeaseParts(grid, grid.clock, grid.tenancies, leases, settlement, new Successions(grid, leases));
+        offerParts = new OfferParts(grid, grid.orders, leases, this::rest, id -> ContractLot.find(grid, leases, id));
         contracts = new ContractOffers(grid, leases, this);
         idle = new IdleOffers(grid, leases, this, new UserBudgets(grid), contracts, parts);
         matcher.include(new BookRentals(grid.clock, grid.actor, grid.clusters, grid.leases, grid.orders, this, idle));
@@ -228,7 +230,7 @@ public final class LeaseBook {
     }
 
     Fills fills(Window window) {
-        return new Fills(grid, matcher, parts, new OfferParts(grid, leases, this::rest), window, this::filled);
+        return new Fills(grid, matcher, parts, offerParts, window, this::filled);
     }
 
     private void filled(Order bid, Order offer, List<Lease> bought) {
@@ -333,7 +335,7 @@ public final class LeaseBook {
 
     private void follow(Lease lease, Order offer) {
         if (offer.isUnpaid) {
-            contracts.follow(offer, new OfferParts(grid, leases, this::rest));
+            contracts.follow(offer, offerParts);
         } else if (offer.expiresS > grid.nowS()) {
             LeaseParts.obstacle(lease, offer.window).ifPresent(obstacle -> end(offer, OrderState.CANCELLED, obstacle));
         }

@@ -9,9 +9,11 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.money.Held;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Tenancies;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
@@ -21,7 +23,13 @@ import org.calx.grid.state.Placement;
  * Cuts a resold part out of a lease. What stays its buyer's becomes up to three leases: the time before, the other GPUs, and the time after.
  * The first of them keeps the lease's number. The exchange holds one total for an account, so money moves between leases without a command.
  */
-record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
+record LeaseParts(
+        Transactions transactions,
+        GridClock clock,
+        Tenancies tenancies,
+        Leases leases,
+        Settlement settlement,
+        Successions successions) {
     private static final int MAX_RESELLERS = 20;
     private static final Set<Lease.Origin> RESELLABLE =
             Set.of(Lease.Origin.RENT, Lease.Origin.BID, Lease.Origin.RESALE, Lease.Origin.HEDGE);
@@ -79,7 +87,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         List<Placement> rest = rest(sold, bought);
         long fromS = bought.startS;
         long toS = bought.endS;
-        long paidMicros = priceAt(grid.changed(sold), fromS);
+        long paidMicros = priceAt(transactions.changed(sold), fromS);
         bought.buyFrom(sold.accountId, sold);
         bought.placements.stream()
                 .filter(placement -> placement.costMicros == null)
@@ -97,12 +105,14 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
                             .map(placement -> Slices.copy(placement, placement.units, toS, sold.endS))
                             .toList());
         }
-        grid.note(
-                sold,
-                "resold " + bought.units + " from " + Instant.ofEpochSecond(fromS) + " to " + Instant.ofEpochSecond(toS)
-                        + " at " + Amounts.decimal(bought.priceMicros()));
-        Successions successions = new Successions(grid, leases);
-        boolean isImmediate = fromS <= grid.nowS();
+        tenancies
+                .states()
+                .note(
+                        sold,
+                        "resold " + bought.units + " from " + Instant.ofEpochSecond(fromS) + " to "
+                                + Instant.ofEpochSecond(toS) + " at " + Amounts.decimal(bought.priceMicros()));
+
+        boolean isImmediate = fromS <= clock.nowS();
         if (fromS > sold.startS) {
             Lease kept = rest.isEmpty() ? null : keep(sold, rest);
             leases.cut(sold, fromS);
@@ -113,7 +123,7 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
             leases.end(sold, "resold");
         } else {
             leases.cut(sold, toS);
-            grid.bookings.replace(sold, rest);
+            tenancies.bookings().replace(sold, rest);
         }
         if (isImmediate) {
             // In this transaction, or a plan would hold the sold GPUs for the seller's later hours.
@@ -128,19 +138,19 @@ record LeaseParts(Grid grid, Leases leases, Settlement settlement) {
         Lease part =
                 Slices.match(whole.model, placements, priceAt(whole, fromS)).lease(whole.accountId, whole.origin, null);
         part.pricesMicros.putAll(whole.pricesMicros.subMap(fromS, part.endS));
-        grid.leaseStates.move(part, LeaseState.RESERVED);
+        tenancies.states().move(part, LeaseState.RESERVED);
         part.splitFrom(whole);
         leases.journal.leases().fundPart(whole, part);
         if (whole.origin == Lease.Origin.RESALE) {
             leases.journal.leases().splitCovers(whole, part);
         }
         leases.open(part);
-        grid.note(part, "a part of lease " + whole.id);
+        tenancies.states().note(part, "a part of lease " + whole.id);
         for (Order offer : List.copyOf(whole.offers)) {
             if (offer.window.startS() >= fromS && offer.window.endS() <= part.endS) {
                 whole.offers.remove(offer);
                 part.offers.add(offer);
-                grid.changed(offer).leaseId = part.id;
+                transactions.changed(offer).leaseId = part.id;
             }
         }
         return part;

@@ -53,9 +53,9 @@ public final class Leases implements Hours {
     final RenewalRules renewals;
     final Extensions extensions;
     final JobMatcher jobMatcher;
-    private final ContractRules contractRules;
+    final ContractRules contractRules;
     private final Rentals rentals;
-    private final LostLeases lostLeases;
+    final LostLeases lostLeases;
     private final UserBudgets userBudgets;
     private Consumer<Lease> releaseListener = _ -> {};
 
@@ -68,15 +68,17 @@ public final class Leases implements Hours {
         this.settlement = settlement;
         this.bills = bills;
         money = journal.leases();
-        contractRules = new ContractRules(grid);
+        contractRules = new ContractRules(
+                grid, grid.clock, grid.runtime, grid.policy, grid.accounts, grid.leases, grid.forwardDeals);
         fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills), contractRules);
         userBudgets = new UserBudgets(grid);
-        renewals = new RenewalRules(grid, pricing, userBudgets);
+        renewals =
+                new RenewalRules(grid, grid.clock, grid.parties, grid.supply, grid.leaseStates, pricing, userBudgets);
         extensions = new Extensions(grid, matcher, renewals, fees, bills, money, userBudgets, contractRules);
         jobMatcher = new JobMatcher(
                 grid, matcher, new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates));
-        rentals = new Rentals(grid);
-        lostLeases = new LostLeases(grid);
+        rentals = new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases);
+        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
     }
 
     /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
@@ -280,7 +282,7 @@ public final class Leases implements Hours {
 
     /** From when the hours of a job that is booked now cost the release fee; {@link Long#MAX_VALUE} for never. */
     public static long jobCommitsFromS(Grid grid, long startS) {
-        return LeavingFees.jobCommitsFromS(grid, startS);
+        return grid.policy.jobCommitsFromS(grid.nowS(), startS);
     }
 
     /** Gives the machines back. */

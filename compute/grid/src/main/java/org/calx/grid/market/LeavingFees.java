@@ -7,7 +7,6 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.grid.internal.contracts.ContractRules;
 import org.calx.grid.internal.matching.Match;
-import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.money.ContractDamages;
 import org.calx.grid.money.Settlement;
@@ -25,7 +24,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
     /** A job commits to what no renewing workload gets for free: a start beyond the notice, or a price beyond the fixed time. */
     void onOpened(Lease lease) {
         if (lease.origin == Lease.Origin.JOB) {
-            commit(lease, jobCommitsFromS(grid, lease.startS), lease.endS);
+            commit(lease, grid.policy.jobCommitsFromS(grid.nowS(), lease.startS), lease.endS);
         }
     }
 
@@ -52,7 +51,15 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
             long priceMicros = Objects.requireNonNullElseGet(
                     resold.placements.getFirst().costMicros,
                     () -> resold.pricesMicros.floorEntry(want.fromS()).getValue());
-            costMicros = new ContractRules(grid).isTakeOrPay(resold)
+            costMicros = new ContractRules(
+                                    grid,
+                                    grid.clock,
+                                    grid.runtime,
+                                    grid.policy,
+                                    grid.accounts,
+                                    grid.leases,
+                                    grid.forwardDeals)
+                            .isTakeOrPay(resold)
                     ? 0
                     : Math.min(rentMicros, Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS()));
         }
@@ -110,10 +117,5 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
                 || lease.placements.stream()
                         .anyMatch(each ->
                                 each.node != null && each.node.hasMaintenance(Math.max(nowS, each.fromS), each.toS));
-    }
-
-    static long jobCommitsFromS(Grid grid, long startS) {
-        long fromS = startS > grid.nowS() + Tenancy.NOTICE_S ? startS : grid.nowS() + Tenancy.FIXED_PRICE_S;
-        return grid.hasFirmLeases ? fromS : Long.MAX_VALUE;
     }
 }

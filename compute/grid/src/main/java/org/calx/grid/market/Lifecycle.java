@@ -8,7 +8,6 @@ import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.contracts.LateMonths;
 import org.calx.grid.internal.leases.FailureNotices;
-import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.storage.DiskGrace;
 import org.calx.grid.internal.storage.DiskParts;
@@ -55,18 +54,32 @@ public final class Lifecycle {
         this.repairs = repairs;
         this.resales = resales;
         this.settlement = settlement;
-        deadlines = new DeadlineJobs(grid, leases);
-        requeues = new Requeues(grid, leases, new Reconnects(grid.clock, grid.runtime));
-        places = new Places(grid, leases.matcher);
+        deadlines =
+                new DeadlineJobs(grid, grid.clock, grid.parties, grid.clusters, grid.leases, grid.allWorkloads, leases);
+        requeues = new Requeues(
+                grid,
+                grid.clock,
+                grid.clusters,
+                grid.leases,
+                grid.workloads,
+                leases,
+                new Reconnects(grid.clock, grid.runtime));
+        places = new Places(grid, grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher);
         diskGrace = DiskParts.grace(grid);
         successions = new Successions(grid, leases);
         fallbacks = new Fallbacks(grid, grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
-        draws = new Draws(grid, leases, repairs, fallbacks, new LostLeases(grid), new UserBudgets(grid));
+        draws = new Draws(grid, leases, repairs, fallbacks, leases.lostLeases, new UserBudgets(grid));
         // An outage before the next review would leave workloads on released hours, which nobody pays for.
         leases.onRelease(draws::review);
         jobRentals = new JobRentals(grid, leases.matcher, leases);
         failureNotices = new FailureNotices(grid, grid.clock, grid.notifier);
-        preemptions = new Preemptions(grid, leases);
+        preemptions = new Preemptions(
+                grid.clock,
+                grid.notifier,
+                grid.leaseStates,
+                grid.workloads,
+                leases,
+                lease -> grid.announce(lease, ActivityKind.PREEMPTED));
         lateMonths = new LateMonths(grid.clock, grid.customers, grid.leases, grid.contracts);
     }
 
@@ -136,7 +149,7 @@ public final class Lifecycle {
         }
         successions.review(lease);
         draws.review(lease);
-        if (DeadlineLeases.holdsBack(grid, leases, lease)) {
+        if (DeadlineLeases.holdsBack(grid, grid.clock, grid.clusters, grid.leases, grid.allWorkloads, leases, lease)) {
             return nowS + 1;
         }
         if (lease.isLive() && nowS >= lease.endS && !expire(lease)) {

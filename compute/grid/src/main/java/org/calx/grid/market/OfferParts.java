@@ -1,23 +1,31 @@
 package org.calx.grid.market;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 
 /**
  * Keeps an offer's other hours on offer when a window within it is sold.
  *
  * @param book puts a new part into the book, with its offer's place in time
  */
-record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
+record OfferParts(
+        Transactions transactions,
+        Table<Order> orders,
+        Leases leases,
+        Consumer<Order> book,
+        LongFunction<Optional<ContractLot>> lots) {
     /** The sold nodes' hours before and after become offers. The provider's other nodes stay on offer for the whole window. */
     void ofProvider(Order offer, Window sold, List<Placement> taken) {
         around(offer.window, sold).forEach(window -> {
@@ -37,7 +45,7 @@ record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
         if (otherNodes > 0) {
             add(offer, sold, otherNodes, offer.leaseId);
         }
-        grid.changed(offer).nodes = offer.filledNodes;
+        transactions.changed(offer).nodes = offer.filledNodes;
     }
 
     /** Offers those of an offer's whole hours that a lease has. */
@@ -79,12 +87,12 @@ record OfferParts(Grid grid, Leases leases, Consumer<Order> book) {
         part.partOf = offer.partOf == 0 ? offer.id : offer.partOf;
         if (offer.isUnpaid) {
             part.expiresS = offer.expiresS == offer.window.startS() ? window.startS() : offer.expiresS;
-            ContractLot.find(grid, leases, leaseId).ifPresent(lot -> {
+            lots.apply(leaseId).ifPresent(lot -> {
                 part.isUnpaid = true;
                 long micros = Math.min(offer.heldMicros, lot.lossMicros(part, nodes));
                 leases.journal.fund(Purpose.COVER, Held.order(offer), Held.order(part), micros);
             });
         }
-        book.accept(grid.orders.add(part));
+        book.accept(orders.add(part));
     }
 }

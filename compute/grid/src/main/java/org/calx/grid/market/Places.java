@@ -11,19 +11,30 @@ import org.calx.grid.internal.matching.Packing;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Tenancies;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 import org.calx.service.account.Notice;
 
 /**
  * Keeps workloads on their nodes. Hours that have not begun can change nodes within their cluster at no cost to anybody, so they move to
  * their buyer's workload, and away from a stranger's. Where they cannot, that stranger gets notice.
  */
-record Places(Grid grid, Matcher matcher) {
+record Places(
+        Transactions transactions,
+        GridClock clock,
+        Parties parties,
+        Tenancies tenancies,
+        Table<FirmContract> contracts,
+        Matcher matcher) {
     /** Call it whenever a lease has changed. */
     void review(Lease lease) {
         if (lease.tier == Tier.SPOT || lease.origin == Lease.Origin.DISK) {
@@ -50,16 +61,17 @@ record Places(Grid grid, Matcher matcher) {
                 && placement.node.bookings.contains(placement)
                 // A node that was replaced must not come back.
                 && lease.placements.stream().allMatch(each -> each.fromS < each.toS)
-                && lease.startS > grid.nowS() - Want.GRACE_S
+                && lease.startS > clock.nowS() - Want.GRACE_S
                 && placement.node.bookings.stream()
                         .noneMatch(before -> before.toS == placement.fromS
                                 && (before.lease.holder() == lease.holder() || before.lease.contractId == lease.id));
     }
 
     private void moveToWorkload(Placement placement) {
-        Account buyer =
-                grid.accounts.get(Purpose.of(grid.contracts, placement.lease).accountId());
-        long nowS = grid.nowS();
+        Account buyer = parties.customers()
+                .accounts()
+                .get(Purpose.of(contracts, placement.lease).accountId());
+        long nowS = clock.nowS();
         List<Node> homes = Stream.ofNullable(buyer)
                 .flatMap(account -> account.leases.stream())
                 .filter(lease -> lease.clusterId == placement.clusterId && lease.isOccupied(nowS))
@@ -104,7 +116,7 @@ record Places(Grid grid, Matcher matcher) {
         return node.spec.model().equals(placement.node.spec.model())
                 && node.payee() == placement.payee
                 && matcher.pledged.mayMove(placement, node)
-                && node.isSellable(placement.lease.grade, grid.clock)
+                && node.isSellable(placement.lease.grade, clock)
                 && node.isOffered(placement.fromS, placement.toS)
                 && node.share().covers(placement.node.share())
                 && placement.lease.placements.stream().noneMatch(each -> each.node == node)
@@ -112,13 +124,13 @@ record Places(Grid grid, Matcher matcher) {
     }
 
     private Tenancy.Space space(Placement placement, Node node) {
-        return new Tenancy(grid.contracts, node, grid.nowS()).space(want(placement), false);
+        return new Tenancy(contracts, node, clock.nowS()).space(want(placement), false);
     }
 
     private Want want(Placement placement) {
         Lease lease = placement.lease;
         return new Want(lease.model, placement.units, placement.fromS, placement.toS, lease.tier, lease.grade, null, 0)
-                .with(Purpose.of(grid.contracts, lease));
+                .with(Purpose.of(contracts, lease));
     }
 
     private static boolean without(Placement booking, BooleanSupplier test) {
@@ -132,32 +144,34 @@ record Places(Grid grid, Matcher matcher) {
     }
 
     private void move(Placement placement, Node node) {
-        grid.note(placement.lease, "placed on " + node.spec.name() + ", so that a running workload keeps its node");
+        tenancies
+                .states()
+                .note(placement.lease, "placed on " + node.spec.name() + ", so that a running workload keeps its node");
         placement.node.bookings.remove(placement);
         placement.nodeId = node.id;
         placement.nodeName = node.spec.name();
-        grid.book(placement.lease, placement);
+        tenancies.bookings().book(placement.lease, placement);
     }
 
     private void giveNotice(Node node) {
-        long nowS = grid.nowS();
-        new Tenancy(grid.contracts, node, nowS).displacements().forEach((job, hereS) -> {
+        long nowS = clock.nowS();
+        new Tenancy(contracts, node, nowS).displacements().forEach((job, hereS) -> {
             if (hereS == (job.displacedS == 0 ? Tenancy.NEVER : job.displacedS)) {
                 return;
             }
-            Lease lease = grid.leases.get(job.leaseId);
+            Lease lease = tenancies.leases().get(job.leaseId);
             long atS = displacedS(lease, job);
             if (atS == Tenancy.NEVER) {
-                grid.changed(job).displacedS = 0;
-                grid.note(lease, "its node is no longer needed for another buyer");
+                transactions.changed(job).displacedS = 0;
+                tenancies.states().note(lease, "its node is no longer needed for another buyer");
             } else if (atS != job.displacedS) {
-                grid.changed(job).displacedS = atS;
-                grid.note(lease, describe(atS));
+                transactions.changed(job).displacedS = atS;
+                tenancies.states().note(lease, describe(atS));
                 Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
                         .about(lease.id)
                         .inState("node_sold")
                         .by(atS);
-                grid.notifier.add(job.accountId, "job " + job.id + " displaced " + atS, notice);
+                parties.notifier().add(job.accountId, "job " + job.id + " displaced " + atS, notice);
             }
         });
     }
@@ -168,7 +182,7 @@ record Places(Grid grid, Matcher matcher) {
 
     private long displacedS(Lease lease, Job job) {
         return lease.current(lease.endS).stream()
-                .mapToLong(placement -> new Tenancy(grid.contracts, placement.node, grid.nowS())
+                .mapToLong(placement -> new Tenancy(contracts, placement.node, clock.nowS())
                         .displacements()
                         .getOrDefault(job, Tenancy.NEVER))
                 .min()
@@ -204,10 +218,10 @@ record Places(Grid grid, Matcher matcher) {
         if (other.isPresent()) {
             move(sold, other.get());
         } else if (sold.fromS == paidS
-                && grid.account(lease.accountId).orders.stream()
+                && parties.customers().account(lease.accountId).orders.stream()
                         .anyMatch(order -> order.leaseId == lease.id && !order.isResale)) {
-            grid.note(lease, "node " + sold.nodeName + " was not sold, and stays with its workload");
-            sold.cut(0, grid.nowS());
+            tenancies.states().note(lease, "node " + sold.nodeName + " was not sold, and stays with its workload");
+            sold.cut(0, clock.nowS());
         }
     }
 }

@@ -2,10 +2,13 @@ package org.calx.grid.market;
 
 import java.util.Comparator;
 import java.util.List;
-import org.calx.grid.api.Renting.ActivityKind;
+import java.util.function.Consumer;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Tenancy;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Notifier;
+import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
@@ -13,10 +16,16 @@ import org.calx.grid.state.Placement;
 import org.calx.service.account.Notice;
 
 /** Takes machines from spot leases for the leases that have reserved them. */
-record Preemptions(Grid grid, Leases leases) {
+record Preemptions(
+        GridClock clock,
+        Notifier notifier,
+        LeaseStates leaseStates,
+        WorkloadStates workloadStates,
+        Leases leases,
+        Consumer<Lease> onPreempted) {
     /** Ends the newest spot leases on the nodes of a running lease until it fits. */
     void preemptFor(Lease lease) {
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         for (Placement placement : lease.current(nowS)) {
             Node node = placement.node;
             List<Lease> spot = node.bookings.stream()
@@ -28,7 +37,7 @@ record Preemptions(Grid grid, Leases leases) {
             for (Lease other : spot) {
                 if (node.bookedUnits(nowS, false) > node.spec.units() && other.isLive()) {
                     preempt(other);
-                    grid.announce(other, ActivityKind.PREEMPTED);
+                    onPreempted.accept(other);
                 }
             }
         }
@@ -37,16 +46,16 @@ record Preemptions(Grid grid, Leases leases) {
     /** A lease whose job is requeued keeps its money, and waits for {@link JobRentals#resume}. */
     private void preempt(Lease lease) {
         Notice notice = Notice.of(Notice.Topic.PREEMPTION).about(lease.id);
-        grid.notifier.add(lease.holder(), "lease " + lease.id + " at " + grid.nowS(), notice);
+        notifier.add(lease.holder(), "lease " + lease.id + " at " + clock.nowS(), notice);
         if (lease.jobs.stream().noneMatch(job -> job.isRequeued)) {
             lease.use.isInterrupted = lease.budgetLeftS() >= Tenancy.STEP_S;
             leases.end(lease, "preempted");
             return;
         }
-        grid.note(lease, "preempted; it is not billed until it has machines again");
-        lease.preempt(grid.nowS());
+        leaseStates.note(lease, "preempted; it is not billed until it has machines again");
+        lease.preempt(clock.nowS());
         for (Job job : lease.jobs) {
-            grid.workloads.interrupt(job, "preempted; it starts again when spot machines are free at its price");
+            workloadStates.interrupt(job, "preempted; it starts again when spot machines are free at its price");
         }
     }
 }

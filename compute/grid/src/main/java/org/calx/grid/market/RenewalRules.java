@@ -5,10 +5,14 @@ import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Tenancy;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.Parties;
+import org.calx.grid.internal.state.Supply;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Ownership;
 import org.calx.grid.state.Renewal;
@@ -18,7 +22,14 @@ import org.calx.service.account.Notice;
  * The terms on which a lease renews. Its price rises only after its fixed time, after a notice, and as far as its buyer has accepted.
  * The price is then fixed again.
  */
-record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
+record RenewalRules(
+        Transactions transactions,
+        GridClock clock,
+        Parties parties,
+        Supply supply,
+        LeaseStates leaseStates,
+        Pricing pricing,
+        UserBudgets budgets) {
     /** A lease this young renews at its own price, which its own demand may since have raised. */
     private static final long FRESH_S = 300;
 
@@ -39,7 +50,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
         }
         long priceMicros = Math.min(rise.priceMicros(), askedMicros(lease));
         if (priceMicros <= renewal.priceMicros) {
-            return Optional.of(() -> grid.changed(lease).renewal.rise = null);
+            return Optional.of(() -> transactions.changed(lease).renewal.rise = null);
         }
         return priceMicros <= renewal.acceptedPriceMicros
                 ? Optional.of(() -> fix(lease, priceMicros))
@@ -55,11 +66,11 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
         }
         budgets.requireOwn(lease);
         lease.renewal.acceptedPriceMicros = maxPriceMicros;
-        grid.note(lease, "its buyer accepts a price of up to " + Amounts.decimal(maxPriceMicros));
+        leaseStates.note(lease, "its buyer accepts a price of up to " + Amounts.decimal(maxPriceMicros));
         if (lease.use.isOwnHoursOnly
                 && askedMicros(lease) <= maxPriceMicros
                 && lease.current(lease.endS).stream().allMatch(placement -> placement.costMicros == null)
-                && grid.providers.serves(grid.cluster(lease.clusterId), lease.accountId)) {
+                && supply.providers().serves(supply.clusters().require(lease.clusterId), lease.accountId)) {
             lease.use.isOwnHoursOnly = false;
             fix(lease, askedMicros(lease));
         }
@@ -69,9 +80,9 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
     private Optional<String> priceRefusal(Lease lease) {
         if (lease.renewal == null) {
             return Optional.of("its price was fixed for 30 days, and the provider now asks more")
-                    .filter(_ -> grid.nowS() > fixedToS(lease) && askedMicros(lease) > lease.priceMicros());
+                    .filter(_ -> clock.nowS() > fixedToS(lease) && askedMicros(lease) > lease.priceMicros());
         }
-        return warning(lease).filter(_ -> grid.nowS() >= lease.renewal.rise.fromS());
+        return warning(lease).filter(_ -> clock.nowS() >= lease.renewal.rise.fromS());
     }
 
     /** Describes a rise that is announced and not accepted. */
@@ -93,25 +104,25 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
 
     /** What new buyers pay. */
     private long askedMicros(Lease lease) {
-        Cluster cluster = grid.cluster(lease.clusterId);
+        Cluster cluster = supply.clusters().require(lease.clusterId);
         return cluster.prices.containsKey(lease.model) ? pricing.priceMicros(cluster, lease) : lease.priceMicros();
     }
 
     private void announce(Lease lease, long fromS) {
         lease.renewal.rise = new Renewal.Rise(askedMicros(lease), fromS);
-        grid.note(
+        leaseStates.note(
                 lease,
                 "its provider asks " + Amounts.decimal(askedMicros(lease)) + " from " + Instant.ofEpochSecond(fromS));
         Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
                 .about(lease.id)
                 .inState("price_rising")
                 .by(fromS);
-        grid.notifier.add(lease.accountId, "lease " + lease.id + " rises " + fromS, notice);
+        parties.notifier().add(lease.accountId, "lease " + lease.id + " rises " + fromS, notice);
     }
 
     private void fix(Lease lease, long priceMicros) {
-        grid.note(lease, "it renews at " + Amounts.decimal(priceMicros) + ", which is fixed for 30 days");
-        lease.renewal.reprice(priceMicros, grid.nowS());
+        leaseStates.note(lease, "it renews at " + Amounts.decimal(priceMicros) + ", which is fixed for 30 days");
+        lease.renewal.reprice(priceMicros, clock.nowS());
     }
 
     long priceMicros(Cluster cluster, String model, Tier tier, long firstMicros) {
@@ -126,7 +137,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
     }
 
     long priceMicros(Lease lease) {
-        Cluster cluster = grid.cluster(lease.clusterId);
+        Cluster cluster = supply.clusters().require(lease.clusterId);
         return (lease.hasOfferPrice || isDiscounted(cluster, lease.model, lease.priceMicros()))
                         && cluster.prices.containsKey(lease.model)
                 ? Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease))
@@ -135,7 +146,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
 
     void enable(Lease lease, Optional<Long> budgetMicros) {
         lease.requireUntransferred().requireNoDeadline();
-        Cluster cluster = grid.cluster(lease.clusterId);
+        Cluster cluster = supply.clusters().require(lease.clusterId);
         if (lease.isOver()
                 || lease.units == 0
                 || lease.origin != Lease.Origin.JOB && lease.origin != Lease.Origin.RENT
@@ -145,7 +156,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
         }
         budgets.requireOwn(lease);
         if (budgetMicros.equals(Optional.of(0L))) {
-            grid.note(lease, "it does not renew");
+            leaseStates.note(lease, "it does not renew");
             lease.renewOn(null);
             return;
         }
@@ -155,7 +166,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
             renewal.fixedS = lease.renewal.fixedS;
             renewal.acceptedPriceMicros = lease.renewal.acceptedPriceMicros;
             renewal.rise = lease.renewal.rise;
-        } else if (lease.origin == Lease.Origin.JOB && grid.nowS() - lease.startS <= FRESH_S) {
+        } else if (lease.origin == Lease.Origin.JOB && clock.nowS() - lease.startS <= FRESH_S) {
             renewal.priceMicros = priceMicros(lease);
         } else {
             renewal.priceMicros = Math.max(lease.priceMicros(), pricing.priceMicros(cluster, lease));
@@ -165,7 +176,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
                         renewal.priceMicros,
                         lease.units,
                         Math.max(0, lease.startS + Tenancy.DEFAULT_BUDGET_S - lease.endS)));
-        grid.note(
+        leaseStates.note(
                 lease,
                 "it renews at " + Amounts.decimal(renewal.priceMicros) + " while it has a job, within a budget of "
                         + Amounts.decimal(renewal.budgetMicros));
@@ -178,10 +189,10 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
             return Optional.of(
                     "it runs only on your own hours, since you have not accepted its provider or its on-demand price");
         }
-        if (!grid.isActive(lease.accountId)) {
+        if (!parties.customers().isActive(lease.accountId)) {
             return Optional.of("the account is restricted");
         }
-        if (grid.ownership.isOverdue(lease)) {
+        if (parties.ownership().isOverdue(lease)) {
             return Optional.of(Ownership.ORPHANED);
         }
         return priceRefusal(lease);
@@ -189,7 +200,7 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
 
     void warn(Lease lease, String problem) {
         if (lease.renewal == null || !problem.equals(lease.renewal.problem)) {
-            grid.note(lease, "it cannot renew: " + problem);
+            leaseStates.note(lease, "it cannot renew: " + problem);
         }
         if (lease.renewal != null) {
             lease.renewal.problem = problem;
@@ -198,6 +209,6 @@ record RenewalRules(Grid grid, Pricing pricing, UserBudgets budgets) {
                 .about(lease.id)
                 .inState("cannot_renew")
                 .by(lease.endS);
-        grid.notifier.add(lease.accountId, "lease " + lease.id + " ends " + lease.endS, notice);
+        parties.notifier().add(lease.accountId, "lease " + lease.id + " ends " + lease.endS, notice);
     }
 }

@@ -175,7 +175,8 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                 .anyMatch(placement -> placement.node != null && placement.node.isDown());
         try {
             requireRenewable(lease, endS);
-            endS = new Places(grid, leases.matcher).clearUntilS(lease, Math.min(endS, coveredS));
+            endS = new Places(grid, grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher)
+                    .clearUntilS(lease, Math.min(endS, coveredS));
             if (endS == lease.endS) {
                 grid.changed(lease).renewal.soldS = endS;
                 throw GridErrors.NO_CAPACITY.because(Places.describe(endS));

@@ -13,9 +13,13 @@ import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ForwardDeals;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Parties;
 import org.calx.grid.internal.state.Tender;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Settings;
 
 /**
  * Tests the damages of a terminated contract by a tender for its remaining months, which belongs to the injured party.
@@ -24,7 +28,13 @@ import org.calx.grid.state.Grid;
  * answer can be signed, so a friend of the injured party must beat every rival. A friend of the defaulter needs the injured party's
  * signature.
  */
-record ReplacementTenders(Grid grid, Tenders tenders) {
+record ReplacementTenders(
+        Transactions transactions,
+        GridClock clock,
+        Settings settings,
+        Parties parties,
+        ForwardDeals forwardDeals,
+        Tenders tenders) {
 
     /**
      * Posts the tender. A repeat changes nothing.
@@ -39,14 +49,14 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         obstacle(contract).ifPresent(reason -> {
             throw GridErrors.WRONG_STATE.because(reason);
         });
-        TenderTerms signed = grid.tenders.find(contract.tenderId).orElseThrow().terms;
+        TenderTerms signed = forwardDeals.tenders().find(contract.tenderId).orElseThrow().terms;
         List<FirmContract.Month> months = monthsLeft(contract);
         Tender tender = new Tender();
         tender.replacedId = contract.id;
         tender.isTesting = true;
         tender.isSale = contract.defaulter == ContractSide.BUYER;
         tender.accountId = tender.isSale ? contract.provider.accountId : contract.accountId;
-        tender.expiresS = grid.nowS() + DamagesTest.ANSWER_S + DamagesTest.SIGN_S;
+        tender.expiresS = clock.nowS() + DamagesTest.ANSWER_S + DamagesTest.SIGN_S;
         tender.terms = new TenderTerms(
                 signed.model(),
                 contract.gpus,
@@ -55,9 +65,10 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 signed.pricing(),
                 signed.grade(),
                 signed.region());
-        grid.changed(contract).damagesTest.tenderId = grid.tenders.add(tender).id;
+        transactions.changed(contract).damagesTest.tenderId =
+                forwardDeals.tenders().add(tender).id;
         holdEstate(tender, contract);
-        new ContractNotices(grid.settings, grid.notifier).both(contract, "damages_tested", 0, tender.expiresS);
+        new ContractNotices(settings, parties.notifier()).both(contract, "damages_tested", 0, tender.expiresS);
     }
 
     /** Why no tender can be asked for now; empty if one can. */
@@ -72,18 +83,19 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                     "only a contract that was terminated at a replacement price, with a whole month left, has damages to test");
         }
         long lastS = contract.damagesTest.terminatedS + DamagesTest.REQUEST_S;
-        if (grid.nowS() >= lastS) {
+        if (clock.nowS() >= lastS) {
             return Optional.of("the damages have been final since " + Instant.ofEpochSecond(lastS));
         }
         int injuredId = contract.defaulter == ContractSide.BUYER ? contract.provider.accountId : contract.accountId;
-        return grid.mayTrade(injuredId)
-                        && (grid.isActive(defaulter(contract).accountId) || defaulter(contract).closeOut != null)
+        return parties.customers().mayTrade(injuredId)
+                        && (parties.customers().isActive(defaulter(contract).accountId)
+                                || defaulter(contract).closeOut != null)
                 ? Optional.empty()
                 : Optional.of("a party's account is restricted or closed, so it could not settle a correction");
     }
 
     private List<FirmContract.Month> monthsLeft(FirmContract contract) {
-        long afterS = grid.nowS() + DamagesTest.ANSWER_S + DamagesTest.SIGN_S;
+        long afterS = clock.nowS() + DamagesTest.ANSWER_S + DamagesTest.SIGN_S;
         return contract.months.stream()
                 .filter(month -> month.cancelledBy != null && month.startS >= afterS)
                 .toList();
@@ -91,13 +103,13 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
 
     /** Whether the venue posts the tender itself, for the creditors in a declared default. */
     boolean isDue(FirmContract contract) {
-        return contract.hasUntestedGain(grid.nowS())
+        return contract.hasUntestedGain(clock.nowS())
                 && defaulter(contract).closeOut != null
                 && obstacle(contract).isEmpty();
     }
 
     private Account defaulter(FirmContract contract) {
-        return grid.accounts.get(contract.party(contract.defaulter).accountId);
+        return parties.customers().accounts().get(contract.party(contract.defaulter).accountId);
     }
 
     /** Keeps a declared default open while the tender may bring its creditors a gain. */
@@ -106,16 +118,16 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         if (defaulter.closeOut != null
                 && contract.damagesTest.lossMicros < 0
                 && defaulter.closeOut.tenderIds.add(tender.id)) {
-            grid.changed(defaulter);
+            transactions.changed(defaulter);
         }
     }
 
     private FirmContract replaced(Tender tender) {
-        return grid.contracts.find(tender.replacedId).orElseThrow();
+        return forwardDeals.contracts().find(tender.replacedId).orElseThrow();
     }
 
     void requireMayAnswer(Tender tender, int accountId) {
-        if (grid.nowS() >= tender.answersEndS()) {
+        if (clock.nowS() >= tender.answersEndS()) {
             throw GridErrors.WRONG_STATE.because("the answers to tender " + tender.id + " are closed, and bind until "
                     + Instant.ofEpochSecond(tender.expiresS));
         }
@@ -126,13 +138,13 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
     }
 
     private boolean isIndependent(FirmContract contract, int accountId) {
-        int party = grid.relations.partyOf(accountId);
-        return party != grid.relations.partyOf(contract.accountId)
-                && party != grid.relations.partyOf(contract.provider.accountId);
+        int party = parties.relations().partyOf(accountId);
+        return party != parties.relations().partyOf(contract.accountId)
+                && party != parties.relations().partyOf(contract.provider.accountId);
     }
 
     void requireMaySign(Tender tender, Tender.Answer answer) {
-        if (grid.nowS() < tender.answersEndS()) {
+        if (clock.nowS() < tender.answersEndS()) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " tests damages, and can be signed from "
                     + Instant.ofEpochSecond(tender.answersEndS()));
         }
@@ -149,7 +161,7 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
                 && draft.basisMicros != null
                 && sign(tender) * (draft.basisMicros - oldMicros) < 0) {
             draft.basisMicros = oldMicros;
-            draft.provider.secureUpfront(grid.contractValues.of(draft).riseMicros(_ -> true));
+            draft.provider.secureUpfront(forwardDeals.values().of(draft).riseMicros(_ -> true));
         }
     }
 
@@ -164,33 +176,34 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         tenders.free(tender);
         holdEstate(tender, contract);
         if (tender.acceptedAnswerId != 0) {
-            FirmContract signed = grid.contracts.find(tender.contractId).orElseThrow();
+            FirmContract signed =
+                    forwardDeals.contracts().find(tender.contractId).orElseThrow();
             if (signed.state != FirmContractState.PENDING) {
                 end(tender, contract, settle(tender, contract, signed));
             }
             return;
         }
-        boolean areAnswersClosed = grid.nowS() >= tender.answersEndS();
+        boolean areAnswersClosed = clock.nowS() >= tender.answersEndS();
         if (areAnswersClosed
                 && tender.answers.removeIf(answer ->
                         !isIndependent(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
-            grid.changed(tender);
+            transactions.changed(tender);
         }
         if (areAnswersClosed && tender.answers.isEmpty()
-                || grid.nowS() >= tender.expiresS
-                || !grid.mayTrade(tender.accountId)) {
+                || clock.nowS() >= tender.expiresS
+                || !parties.customers().mayTrade(tender.accountId)) {
             end(tender, contract, 0);
         }
     }
 
     private void end(Tender tender, FirmContract contract, long correctionMicros) {
-        grid.changed(contract).damagesTest.correctionMicros = correctionMicros;
-        grid.changed(tender).isTesting = false;
+        transactions.changed(contract).damagesTest.correctionMicros = correctionMicros;
+        transactions.changed(tender).isTesting = false;
         tender.isClosed = true;
         if (defaulter(contract).closeOut != null) {
-            grid.changed(defaulter(contract)).closeOut.tenderIds.remove(tender.id);
+            transactions.changed(defaulter(contract)).closeOut.tenderIds.remove(tender.id);
         }
-        new ContractNotices(grid.settings, grid.notifier).both(contract, "damages_final", 0, 0);
+        new ContractNotices(settings, parties.notifier()).both(contract, "damages_final", 0, 0);
     }
 
     /** Values the cancelled hours at the signed price, and returns what the defaulter pays on top; negative if the other party pays. */
@@ -215,8 +228,8 @@ record ReplacementTenders(Grid grid, Tenders tenders) {
         }
         long confirmedMicros = FirmContract.gainMicros(
                 Math.max(lossMicros, test.lossMicros),
-                grid.contractValues.of(contract).rentMicros(isCancelled));
-        long gainMicros = grid.changed(defaulter).closeOut.takeGain(confirmedMicros - test.paidGainMicros);
+                forwardDeals.values().of(contract).rentMicros(isCancelled));
+        long gainMicros = transactions.changed(defaulter).closeOut.takeGain(confirmedMicros - test.paidGainMicros);
         tenders.contracts().damages.payCreditors(contract, gainMicros);
         return changeMicros - gainMicros;
     }

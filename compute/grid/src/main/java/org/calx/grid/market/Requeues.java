@@ -7,16 +7,26 @@ import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.matching.Tenancy;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /** Sends a renewing job back to its account's queue when it has lost its machines, with what is left of its budget. */
-record Requeues(Grid grid, Leases leases, Reconnects reconnects) {
+record Requeues(
+        Transactions transactions,
+        GridClock clock,
+        Table<Cluster> clusters,
+        Table<Lease> leaseTable,
+        WorkloadStates workloadStates,
+        Leases leases,
+        Reconnects reconnects) {
     /** How long its provider has to deliver its checkpoint. */
     private static final long DELIVERY_S = Amounts.HOUR_S;
 
@@ -48,15 +58,15 @@ record Requeues(Grid grid, Leases leases, Reconnects reconnects) {
      * @return whether the lease waits for its job's checkpoint, and must not end yet
      */
     boolean holdsBack(Lease lease) {
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         if (lease.jobs.isEmpty() || !lease.use.isInterrupted && !isInterrupted(lease, nowS)) {
             return false;
         }
         Job job = lease.jobs.getFirst();
-        WorkloadStates states = grid.workloads;
+        WorkloadStates states = workloadStates;
         boolean isQueued = job.instanceId == 0 && job.serviceId == 0;
         if (!lease.use.isInterrupted) {
-            grid.changed(lease).use.isInterrupted = true;
+            transactions.changed(lease).use.isInterrupted = true;
             if (isQueued) {
                 states.interrupt(job, "it has lost its machines, and starts again on others");
             }
@@ -65,8 +75,8 @@ record Requeues(Grid grid, Leases leases, Reconnects reconnects) {
             return false;
         }
         if (job.isDelivering()
-                && !reconnects.isGone(grid.cluster(lease.clusterId))
-                && nowS < grid.outages().endS(job.interruptedS, DELIVERY_S)) {
+                && !reconnects.isGone(clusters.require(lease.clusterId))
+                && nowS < clock.outages().endS(job.interruptedS, DELIVERY_S)) {
             return true;
         }
         states.restart(job, job.message);
@@ -109,13 +119,14 @@ record Requeues(Grid grid, Leases leases, Reconnects reconnects) {
     /** Sends a job back to the queue from which it came, since the money for its lease is not held. */
     void onRejected(Lease lease, String reason) {
         if (lease.use.hasDeadline && !lease.jobs.isEmpty()) {
-            new DeadlineLeases(grid, leases, lease.jobs.getFirst()).onRejected(lease, reason);
+            new DeadlineLeases(transactions, clock, clusters, leaseTable, workloadStates, leases, lease.jobs.getFirst())
+                    .onRejected(lease, reason);
         }
         for (Job job : List.copyOf(lease.jobs)) {
             if (job.wish != null && job.wish.leaseId() == 0) {
                 lease.jobs.remove(job);
-                grid.changed(job).leaseId = 0;
-                job.retryS = grid.nowS() + RETRY_HOLD_S;
+                transactions.changed(job).leaseId = 0;
+                job.retryS = clock.nowS() + RETRY_HOLD_S;
                 job.message = reason;
             }
         }

@@ -11,19 +11,29 @@ import java.util.function.Supplier;
 import org.calx.grid.internal.matching.Packing;
 import org.calx.grid.internal.matching.Slices;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Tenancies;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 import org.calx.model.Side;
+import org.calx.service.ServiceRuntime;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
 
 /** Sets a provider's GPUs aside for the forwards that it has sold or offers, so that it cannot sell their hours again. */
 final class Reservations {
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final ServiceRuntime runtime;
+    private final Table<Cluster> clusterTable;
+    private final Tenancies tenancies;
+    private final Table<FirmContract> contracts;
     private final Leases leases;
     private final Matcher matcher;
     private final Map<Sale, List<Lease>> lots = new HashMap<>();
@@ -31,13 +41,26 @@ final class Reservations {
     /** One provider's sales of one forward. */
     record Sale(int seller, String symbol) {}
 
-    Reservations(Grid grid, Leases leases, Matcher matcher) {
-        this.grid = grid;
+    Reservations(
+            Transactions transactions,
+            GridClock clock,
+            ServiceRuntime runtime,
+            Table<Cluster> clusterTable,
+            Tenancies tenancies,
+            Table<FirmContract> contracts,
+            Leases leases,
+            Matcher matcher) {
+        this.transactions = transactions;
+        this.clock = clock;
+        this.runtime = runtime;
+        this.clusterTable = clusterTable;
+        this.tenancies = tenancies;
+        this.contracts = contracts;
         this.leases = leases;
         this.matcher = matcher;
-        grid.onLoad(() -> {
+        transactions.onLoad(() -> {
             lots.clear();
-            grid.leases.open().stream()
+            tenancies.leases().open().stream()
                     .filter(lease -> lease.forward != null)
                     .forEach(lot -> lots(new Sale(lot.accountId, lot.forward)).add(lot));
         });
@@ -56,9 +79,8 @@ final class Reservations {
         Map<Sale, Long> sold = new LinkedHashMap<>();
         for (InstrumentView forward : forwards) {
             long hours = 24L * (forward.spec.lastFixingDay() + 1 - forward.spec.firstFixingDay());
-            for (Cluster cluster : grid.clusters.open()) {
-                long lotsSold = grid.runtime
-                        .venue()
+            for (Cluster cluster : clusterTable.open()) {
+                long lotsSold = runtime.venue()
                         .accounts()
                         .find(cluster.accountId)
                         .map(account -> offeredLots(account, forward)
@@ -91,7 +113,7 @@ final class Reservations {
         owed.forEach((sale, gpus) -> {
             if (reserved(sale) < gpus) {
                 InstrumentView forward =
-                        grid.runtime.venue().listings().bySymbol(sale.symbol).orElseThrow();
+                        runtime.venue().listings().bySymbol(sale.symbol).orElseThrow();
                 grow(sale, forward, terms.apply(forward), Math.clamp(gpus, 0, Integer.MAX_VALUE));
             }
             if (reserved(sale) < gpus) {
@@ -113,7 +135,7 @@ final class Reservations {
             if (kept <= 0) {
                 leases.free(lots(sale).removeLast());
             } else {
-                grid.bookings.replace(lot, first(lot.during(lot.startS, lot.endS), lot, (int) kept));
+                tenancies.bookings().replace(lot, first(lot.during(lot.startS, lot.endS), lot, (int) kept));
             }
         }
     }
@@ -126,8 +148,8 @@ final class Reservations {
     /** Chooses all the nodes again: in one cluster if it has them, and otherwise whatever is free. */
     private void grow(Sale sale, InstrumentView forward, Want terms, int gpus) {
         Want want = new Want(terms.model(), gpus, terms.fromS(), terms.toS(), terms.tier(), terms.grade(), null, 0);
-        var underlying = grid.runtime.underlyings().of(forward.product.spec);
-        List<Cluster> clusters = grid.clusters.open().stream()
+        var underlying = runtime.underlyings().of(forward.product.spec);
+        List<Cluster> clusters = clusterTable.open().stream()
                 .filter(cluster -> cluster.accountId == sale.seller
                         && want.fromS() < want.toS()
                         && underlying.covers(cluster.region)
@@ -135,8 +157,8 @@ final class Reservations {
                 .toList();
         List<List<Placement>> chosen = without(sale, () -> clusters.stream()
                 .flatMap(cluster -> Packing.pack(cluster, want, rooms(cluster, want)).stream())
-                .min(Comparator.comparing(placements ->
-                        Packing.effect(Slices.match(want.model(), placements, 0), grid.clock, grid.contracts)))
+                .min(Comparator.comparing(
+                        placements -> Packing.effect(Slices.match(want.model(), placements, 0), clock, contracts)))
                 .map(List::of)
                 .orElseGet(() -> scattered(clusters, want)));
         if (chosen.stream().mapToLong(Slices::units).sum() > reserved(sale)) {

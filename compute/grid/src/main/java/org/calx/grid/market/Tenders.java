@@ -188,7 +188,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     }
 
     private ReplacementTenders replacements() {
-        return new ReplacementTenders(grid, this);
+        return new ReplacementTenders(grid, grid.clock, grid.settings, grid.parties, grid.forwardDeals, this);
     }
 
     /** Cancels an account's tender. */

@@ -68,7 +68,11 @@ public final class Bills {
         earlierCharges = new EarlierCharges(grid, grid.settings, grid.taxRules, this);
         userBudgets = new UserBudgets(grid);
         usageStatements = new UsageStatements(grid, grid.clock, grid.runtime, grid.settings, grid.clusters, this);
-        rentalTrades = new RentalTrades(grid.clusters, grid.leases, new Rentals(grid), this);
+        rentalTrades = new RentalTrades(
+                grid.clusters,
+                grid.leases,
+                new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases),
+                this);
     }
 
     /** Gives the charges of earlier releases their lines on invoices, once. Internal: not a supported API. */
@@ -167,7 +171,12 @@ public final class Bills {
         return new Bill(
                 charges.stream()
                         .flatMap(charge -> focus.rows(charge, grid.cluster(charge.clusterId()), grid.sql()).stream()
-                                .map(BilledWorkload.of(grid, charge.leaseId())::addTo)
+                                .map(
+                                        BilledWorkload.of(
+                                                        grid.leases,
+                                                        grid.contracts,
+                                                        grid.allWorkloads,
+                                                        charge.leaseId())::addTo)
                                 .map(row -> "Usage".equals(row.get("ChargeCategory")) ? withHedge(charge, row) : row))
                         .toList(),
                 request.paging().after(charges, Charge::id));
@@ -176,11 +185,12 @@ public final class Bills {
     /** A month's costs by workload and person. Internal: not a supported API. */
     public MonthlyCosts costs(int accountId, Optional<String> month) {
         YearMonth thisMonth = YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atZone(billZone()));
-        return new CostReport(grid, this, accountId).of(month.map(Bills::month).orElse(thisMonth), thisMonth);
+        return new CostReport(grid, grid.settings, grid.leases, grid.contracts, grid.allWorkloads, this, accountId)
+                .of(month.map(Bills::month).orElse(thisMonth), thisMonth);
     }
 
     private Map<String, String> withHedge(Charge charge, Map<String, String> row) {
-        Focus.noteFixedPrice(grid, charge, row);
+        Focus.noteFixedPrice(grid.leases, grid.contracts, charge, row);
         grid.sql()
                 .first(
                         "SELECT all_in_micros FROM traded_lease WHERE lease = ? AND all_in_micros IS NOT NULL",

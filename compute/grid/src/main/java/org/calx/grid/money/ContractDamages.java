@@ -353,7 +353,12 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     private RentAdjustments rentAdjustments() {
-        return new RentAdjustments(grid, grid.curves, grid.leases, new ProviderTax(grid), this);
+        return new RentAdjustments(
+                grid,
+                grid.curves,
+                grid.leases,
+                new ProviderTax(grid, grid.clock, grid.runtime, grid.policy, grid.customers),
+                this);
     }
 
     private ExcusedHours excusedHours() {

@@ -13,12 +13,23 @@ import org.calx.grid.internal.api.CostApi.CostMonth;
 import org.calx.grid.internal.api.CostApi.MonthlyCosts;
 import org.calx.grid.internal.money.BilledWorkload;
 import org.calx.grid.internal.money.PaymentCause;
+import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 
 /** Sums an account's charges by workload, person and item. Needs a transaction. */
-record CostReport(Grid grid, Bills bills, int accountId) {
+record CostReport(
+        Transactions transactions,
+        Settings settings,
+        Table<Lease> leases,
+        Table<FirmContract> contracts,
+        Workloads workloads,
+        Bills bills,
+        int accountId) {
     private static final int MONTHS = 12;
     private static final String OF_MONTH = " FROM charge WHERE account = ? AND billed_s >= ? AND billed_s < ?";
 
@@ -33,7 +44,8 @@ record CostReport(Grid grid, Bills bills, int accountId) {
     private record Row(long leaseId, Bills.Kind kind, String model, Sum sum) {}
 
     MonthlyCosts of(YearMonth month, YearMonth thisMonth) {
-        List<Row> rows = grid.sql()
+        List<Row> rows = transactions
+                .sql()
                 .query(
                         "SELECT lease, kind, model, SUM(unit_s), SUM(micros)" + OF_MONTH
                                 + " GROUP BY lease, kind, model ORDER BY MIN(id)",
@@ -46,11 +58,13 @@ record CostReport(Grid grid, Bills bills, int accountId) {
                         bills.billStartS(month),
                         bills.billStartS(month.plusMonths(1)));
         Map<Key, Sum> sums = new LinkedHashMap<>();
-        rows.forEach(row ->
-                sums.merge(new Key(BilledWorkload.of(grid, row.leaseId), item(row), row.model), row.sum, Sum::plus));
+        rows.forEach(row -> sums.merge(
+                new Key(BilledWorkload.of(leases, contracts, workloads, row.leaseId), item(row), row.model),
+                row.sum,
+                Sum::plus));
         return new MonthlyCosts(
                 month.toString(),
-                grid.settings.currency().name(),
+                settings.currency().name(),
                 total(month).amount(),
                 sums.entrySet().stream()
                         .map(sum -> line(sum.getKey(), sum.getValue()))
@@ -65,7 +79,8 @@ record CostReport(Grid grid, Bills bills, int accountId) {
     private CostMonth total(YearMonth month) {
         return new CostMonth(
                 month.toString(),
-                Amounts.decimal(grid.sql()
+                Amounts.decimal(transactions
+                        .sql()
                         .number(
                                 "SELECT SUM(micros)" + OF_MONTH,
                                 accountId,

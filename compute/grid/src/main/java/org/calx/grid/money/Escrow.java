@@ -95,7 +95,7 @@ public final class Escrow {
 
     /** Pays cash that is held for the deal with this number, by an entry that is on no bill. To its own account, that is a release. */
     public void pay(int accountId, int toAccountId, long micros, long reference) {
-        Held from = new DealHolds(grid)
+        Held from = new DealHolds(grid, grid.settings, grid.accounts, grid.leases, grid.forwardDeals, grid.cardCredit)
                 .find(accountId, reference, micros)
                 .orElse(Held.transit(new DealId(GridDeals.LEASE, reference), accountId));
         DealId deal = from.pocket().deal();

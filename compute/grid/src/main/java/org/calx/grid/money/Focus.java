@@ -14,12 +14,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.service.store.Transaction;
 
 /** Writes one account's charges of one month as rows of the FinOps Open Cost and Usage Specification 1.2. */
@@ -225,9 +226,10 @@ public final class Focus {
     }
 
     /** Says how long a contract or a long lease fixes a charge's price, so that nobody hedges those hours. */
-    static void noteFixedPrice(Grid grid, Bills.Charge charge, Map<String, String> row) {
-        Lease lease = grid.leases.find(charge.leaseId()).orElseThrow();
-        long endS = grid.contracts
+    static void noteFixedPrice(
+            Table<Lease> leases, Table<FirmContract> contracts, Bills.Charge charge, Map<String, String> row) {
+        Lease lease = leases.find(charge.leaseId()).orElseThrow();
+        long endS = contracts
                 .find(lease.contract())
                 .filter(contract -> contract.accountId == lease.accountId && contract.isTendered())
                 .map(contract -> contract.floatsFor(lease) || contract.defaulter != null

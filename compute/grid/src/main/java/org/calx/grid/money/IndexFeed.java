@@ -34,7 +34,7 @@ public final class IndexFeed {
         this.grid = grid;
         this.bills = bills;
         book = new BookTrades(grid, bills);
-        rentals = new Rentals(grid);
+        rentals = new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases);
     }
 
     /** A day's rentals without a term: the direct ones, and the near trades of the lease book. */

@@ -49,7 +49,7 @@ public final class Metering {
     public Metering(Grid grid, Settlement settlement) {
         this.grid = grid;
         this.settlement = settlement;
-        lostLeases = new LostLeases(grid);
+        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
     }
 
     /** Applies a report, and keeps it as evidence. @throws ApiException if the signature is not the cluster's */
@@ -79,7 +79,7 @@ public final class Metering {
                     .flatMap(lease -> apply(cluster, lease, interval, dropped).stream())
                     .toList();
             if (!leases.isEmpty()) {
-                new LostUsage(grid, cluster).listUnbilled(leases, interval);
+                new LostUsage(grid, grid.clock, grid.runtime, cluster, lostLeases).listUnbilled(leases, interval);
             }
             boolean venuePays = settlement.journal.outageHours().onUsage(cluster, leases, interval);
             if (reasons.size() == leases.size() && !venuePays) {
@@ -119,7 +119,8 @@ public final class Metering {
             if (placement.clusterId == cluster.id
                     && fromS < toS
                     && (placement.nodeName.equals(interval.node())
-                            || new LostUsage(grid, cluster).countsFor(lease, placement, interval))) {
+                            || new LostUsage(grid, grid.clock, grid.runtime, cluster, lostLeases)
+                                    .countsFor(lease, placement, interval))) {
                 if (placement.usage.steps.size() > MAX_STEPS) {
                     return Optional.of("the node's usage has changed more than " + MAX_STEPS + " times");
                 }

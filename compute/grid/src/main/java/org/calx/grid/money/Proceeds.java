@@ -5,8 +5,8 @@ import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.OutageHours;
 import org.calx.grid.internal.money.Posting;
 import org.calx.grid.internal.money.Posting.Part;
-import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.money.Sale;
+import org.calx.grid.internal.money.Sales;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -79,7 +79,7 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
 
     /** What a seller adds to hours that it has sold at a loss. */
     Sale cover(long suppliedS) {
-        return Sale.offBill(grid, lease, lease.model + " rental: cover", suppliedS, lease.taxBps);
+        return sales().offBill(lease, lease.model + " rental: cover", suppliedS, lease.taxBps);
     }
 
     /** Returns the amount at the lease's prices that a pocket can pay. */
@@ -107,7 +107,7 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
     private long takeTax(Flow flow, long paidMicros, long commissionMicros) {
         return isReturned(flow)
                 ? 0
-                : new ProviderTax(grid).take(flow.payeeId(), commissionMicros, paidMicros - commissionMicros);
+                : sales().providerTax().take(flow.payeeId(), commissionMicros, paidMicros - commissionMicros);
     }
 
     /** Card money for a related provider goes back to the buyer, so there is no payment to take a share of. */
@@ -118,5 +118,9 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
                                 .funding(lease.contract())
                                 .filter(funding -> funding.accountId() == flow.payerId())
                                 .isPresent();
+    }
+
+    private Sales sales() {
+        return outageHours.journal().sales();
     }
 }

@@ -57,7 +57,7 @@ public final class Settlement {
         diskRent = DiskParts.rent(grid);
         contractDamages = new ContractDamages(grid, escrow, bills);
         excusedHours = new ExcusedHours(grid, grid.clock, grid.runtime);
-        lostLeases = new LostLeases(grid);
+        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
     }
 
     /** Does what is due for a lease that runs or has ended. @return when to call again, unless the lease changes before */

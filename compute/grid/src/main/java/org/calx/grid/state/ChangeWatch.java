@@ -15,8 +15,8 @@ import java.util.Set;
  */
 final class ChangeWatch {
     private static final int MAX_LOOKED_UP = 64;
-private static final int MAX_SWEPT_WHOLE = 256;
-private static final int SWEPT_IN_TURN = 64;
+    private static final int MAX_SWEPT_WHOLE = 256;
+    private static final int SWEPT_IN_TURN = 64;
 
     private final List<Table<?>> tables;
     private final Set<Document> marked;
@@ -70,7 +70,7 @@ private static final int SWEPT_IN_TURN = 64;
             tables.forEach(table -> unswept.addAll(table.open()));
         }
         int count = unswept.size() <= MAX_SWEPT_WHOLE ? unswept.size() : SWEPT_IN_TURN;
-for (int left = count; left > 0; left--) {
+        for (int left = count; left > 0; left--) {
             Document document = unswept.removeFirst();
             if (!document.matchesSnapshot()) {
                 tables.stream().filter(table -> table.holds(document)).forEach(table -> watched.put(document, table));

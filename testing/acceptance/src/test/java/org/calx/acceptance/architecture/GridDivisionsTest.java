@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.GridProvider;
+import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,9 @@ import org.junit.jupiter.api.Test;
 class GridDivisionsTest {
     private static final String ROOT = "org.calx.grid.";
     private static final int MAX_LEASE_WRITERS = 8;
+
+    /** 53 released classes have it in a public signature. The others assemble the service, or read most of its parts. */
+    private static final int MAX_GRID_TAKERS = 53 + 40;
 
     /** The lease book and its parts. */
     private static final int MAX_CIRCLE = 5;
@@ -79,6 +83,20 @@ class GridDivisionsTest {
         assertThat(List.of("market.", "internal.matching."))
                 .flatMap(GridDivisionsTest::usedBy)
                 .noneMatch(name -> name.matches("(job|instance|internal\\.serve)\\..*"));
+    }
+
+    @Test
+    void fewClassesTakeTheWholeGrid() {
+        Set<String> takers = MODULE.stream()
+                .flatMap(each -> each.getCodeUnits().stream())
+                .filter(unit -> unit.getRawParameterTypes().stream().anyMatch(type -> type.isEquivalentTo(Grid.class)))
+                .map(unit -> nameOf(unit.getOwner()))
+                .collect(Collectors.toSet());
+
+        assertThat(takers)
+                .as("give a new class the parts that it reads")
+                .contains("market.Leases")
+                .hasSizeLessThanOrEqualTo(MAX_GRID_TAKERS);
     }
 
     @Test

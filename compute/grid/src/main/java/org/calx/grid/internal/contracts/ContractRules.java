@@ -3,21 +3,33 @@ package org.calx.grid.internal.contracts;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ForwardDeals;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.ModelCurve;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Conversion;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
+import org.calx.service.ServiceRuntime;
 
 /** What firm contracts change about ordinary leases. */
-public record ContractRules(Grid grid) {
+public record ContractRules(
+        Transactions transactions,
+        GridClock clock,
+        ServiceRuntime runtime,
+        MarketPolicy policy,
+        Table<Account> accounts,
+        Table<Lease> leases,
+        ForwardDeals forwardDeals) {
     /** A lease that ends sooner after it is agreed leaves the curve little time to move. */
     private static final long MIN_TERM_S = 24 * Amounts.HOUR_S;
 
     /** Binds the provider of a new lease, if the venue has firm leases. Spot, a job's own lease and a disk promise no time. */
     public void bind(Lease lease) {
-        if (grid.hasFirmLeases
+        if (policy.hasFirmLeases()
                 && lease.contractId == 0
                 && lease.tier != Tier.SPOT
                 && (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.BID)) {
@@ -28,17 +40,20 @@ public record ContractRules(Grid grid) {
 
     /** Notes the curve at which hours of a firm lease are agreed. Its provider owes any rise from there. */
     public void noteCurve(Lease lease, long fromS, long toS) {
-        Lease first = grid.leases.find(lease.contract()).orElse(lease);
-        if (first.isFirm && fromS < toS && (toS - grid.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
+        Lease first = leases.find(lease.contract()).orElse(lease);
+        if (first.isFirm && fromS < toS && (toS - clock.nowS() > MIN_TERM_S || !first.agreedCurveMicros.isEmpty())) {
             if (first.agreedCurveMicros.isEmpty()) {
-                first.agreeCurve(grid.curves.productId(lease.model), grid.curves.decayPpm(lease.model));
+                first.agreeCurve(
+                        forwardDeals.values().curves().productId(lease.model),
+                        forwardDeals.values().curves().decayPpm(lease.model));
             }
-            ModelCurve curve = grid.curves.on(first.agreedProductId).of(lease.model, first.agreedDecayPpm);
+            ModelCurve curve =
+                    forwardDeals.values().curves().on(first.agreedProductId).of(lease.model, first.agreedDecayPpm);
             if (!curve.isEmpty()) {
                 long meanMicros = curve.meanMicros(fromS, toS);
                 var before = first.agreedCurveMicros.floorEntry(fromS);
                 if (before == null || before.getValue() != meanMicros) {
-                    grid.changed(first).agreedCurveMicros.put(fromS, meanMicros);
+                    transactions.changed(first).agreedCurveMicros.put(fromS, meanMicros);
                 }
             }
         }
@@ -54,8 +69,7 @@ public record ContractRules(Grid grid) {
         contract.provider.accountId = converted.seller;
         contract.clusterId = converted.clusterId;
         contract.model = converted.model;
-        contract.productId = grid.runtime
-                .venue()
+        contract.productId = runtime.venue()
                 .listings()
                 .bySymbol(conversion.symbol)
                 .map(future -> future.product.spec.productId())
@@ -71,12 +85,12 @@ public record ContractRules(Grid grid) {
         month.priceMicros = contract.priceMicros;
         month.leaseId = converted.id;
         contract.months.add(month);
-        return grid.contracts.add(contract);
+        return forwardDeals.contracts().add(contract);
     }
 
     /** Whether its hours belong to a tendered contract, whose whole rent a lender can count on. */
     public boolean isTakeOrPay(Lease lease) {
-        FirmContract contract = grid.contracts.get(lease.contract());
+        FirmContract contract = forwardDeals.contracts().get(lease.contract());
         return contract != null && contract.isTendered();
     }
 
@@ -92,7 +106,7 @@ public record ContractRules(Grid grid) {
 
     /** A defaulter must not rent again at the lower price before it has paid. */
     public void requireNoClaim(int accountId) {
-        Account account = grid.accounts.get(accountId);
+        Account account = accounts.get(accountId);
         if (account != null && account.hasContractClaims && account.owedMicros > 0) {
             throw GridErrors.WRONG_STATE.because("the account owes " + Amounts.decimal(account.owedMicros)
                     + " after a default; pay that in, and allow the service to hold it");

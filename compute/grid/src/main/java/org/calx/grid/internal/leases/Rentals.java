@@ -9,11 +9,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.money.DealRates;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Relations;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.SharedFacts.Rental;
 import org.calx.service.internal.facts.SharedFacts.RentalPage;
 import org.calx.service.internal.facts.SharedFacts.RentalQuery;
@@ -22,7 +26,13 @@ import org.calx.service.internal.facts.SharedFacts.RentalQuery;
  * Providers' first sales as evidence of prices: each once, on the date and with the term of its agreement. Resales, extensions,
  * conversions and deliveries are no new sales. All methods need an open transaction.
  */
-public record Rentals(Grid grid) {
+public record Rentals(
+        Transactions transactions,
+        GridClock clock,
+        MarketPolicy policy,
+        Relations relations,
+        Table<Cluster> clusters,
+        Table<Lease> leases) {
     /** Starts within a day, and is shorter than a month. */
     public static final String ON_DEMAND = "on-demand";
     /** May be preempted. */
@@ -45,7 +55,9 @@ public record Rentals(Grid grid) {
     /** Stores a new lease's date and length, since a release or an extension changes its end. */
     public void record(Lease lease) {
         if (isFirstSale(lease)) {
-            grid.sql().update("INSERT INTO rental VALUES (?, ?, ?)", lease.id, grid.nowS(), lease.endS - lease.startS);
+            transactions
+                    .sql()
+                    .update("INSERT INTO rental VALUES (?, ?, ?)", lease.id, clock.nowS(), lease.endS - lease.startS);
         }
     }
 
@@ -60,7 +72,7 @@ public record Rentals(Grid grid) {
         }
         List<Agreement> agreements = select(query, PAGE_SIZE);
         return new RentalPage(
-                delivered(agreements, grid.nowS())
+                delivered(agreements, clock.nowS())
                         .filter(rental -> !Enrolment.CPU.equals(rental.model()))
                         .toList(),
                 agreements.size() < PAGE_SIZE
@@ -75,7 +87,7 @@ public record Rentals(Grid grid) {
                 .toList();
         return new RentalPage(
                 ids.stream()
-                        .flatMap(id -> grid.leases.find(id).stream())
+                        .flatMap(id -> leases.find(id).stream())
                         .flatMap(lease -> metered(lease, query.fromS(), query.toS()).stream())
                         .toList(),
                 ids.size() < PAGE_SIZE ? Optional.empty() : Optional.of(ids.getLast()));
@@ -84,10 +96,10 @@ public record Rentals(Grid grid) {
     /** The leases that may have run in a period, in ascending order. */
     public Stream<Long> runningIds(long fromS, long toS) {
         return Stream.concat(
-                        grid.leases.open().stream()
+                        leases.open().stream()
                                 .filter(lease -> lease.startS < toS && lease.endS > fromS)
                                 .map(lease -> lease.id),
-                        grid
+                        transactions
                                 .sql()
                                 .query(
                                         "SELECT DISTINCT lease FROM charge WHERE booked_s >= ? AND to_s > ? AND from_s < ?",
@@ -103,11 +115,11 @@ public record Rentals(Grid grid) {
     /** A first sale between unrelated parties, with its metered hours of a period and the price of the last of them. */
     public Optional<Rental> metered(Lease lease, long fromS, long toS) {
         long gpuS = lease.usedUnitS(fromS, toS);
-        Map.Entry<Long, Long> price = lease.pricesMicros.lowerEntry(Math.min(Math.min(toS, lease.endS), grid.nowS()));
+        Map.Entry<Long, Long> price = lease.pricesMicros.lowerEntry(Math.min(Math.min(toS, lease.endS), clock.nowS()));
         if (gpuS == 0 || price == null || price.getValue() == 0 || !isFirstSale(lease) || lease.dispute != null) {
             return Optional.empty();
         }
-        return grid
+        return transactions
                 .sql()
                 .query(
                         "SELECT agreed_s, length_s FROM rental WHERE lease = ?",
@@ -115,7 +127,7 @@ public record Rentals(Grid grid) {
                         lease.id)
                 .stream()
                 .map(agreement -> rental(agreement, lease, price.getValue(), gpuS))
-                .filter(rental -> rental.isAtArmsLength(grid.relations))
+                .filter(rental -> rental.isAtArmsLength(relations))
                 .findFirst();
     }
 
@@ -127,7 +139,8 @@ public record Rentals(Grid grid) {
     }
 
     private List<Agreement> select(RentalQuery query, int maxCount) {
-        return grid.sql()
+        return transactions
+                .sql()
                 .query(
                         "SELECT lease, agreed_s, length_s FROM rental WHERE agreed_s >= ? AND agreed_s < ? AND lease > ? ORDER BY lease LIMIT ?",
                         row -> new Agreement(row.getLong(1), row.getLong(2), row.getLong(3)),
@@ -139,15 +152,14 @@ public record Rentals(Grid grid) {
 
     private Stream<Rental> delivered(List<Agreement> agreements, long untilS) {
         return agreements.stream()
-                .flatMap(agreement -> grid
-                        .leases
+                .flatMap(agreement -> leases
                         .find(agreement.leaseId())
                         .filter(lease -> isFirstSale(lease) && lease.dispute == null && !lease.placements.isEmpty())
                         .filter(lease -> lease.startS < untilS
                                 && lease.pricesMicros.firstEntry().getValue() > 0)
                         .map(lease -> rental(agreement, lease, untilS))
                         .stream())
-                .filter(rental -> rental.gpuSeconds() > 0 && rental.isAtArmsLength(grid.relations));
+                .filter(rental -> rental.gpuSeconds() > 0 && rental.isAtArmsLength(relations));
     }
 
     private Rental rental(Agreement agreement, Lease lease, long untilS) {
@@ -167,17 +179,17 @@ public record Rentals(Grid grid) {
     }
 
     private Rental rental(Agreement agreement, Lease lease, long priceMicros, long gpuS) {
-        Cluster cluster = grid.cluster(lease.clusterAt(lease.startS));
+        Cluster cluster = clusters.require(lease.clusterAt(lease.startS));
         return new Rental(
                 lease.id,
                 agreement.agreedS(),
-                List.of(grid.relations.partyOf(lease.accountId), grid.relations.partyOf(lease.holder())),
-                List.of(grid.relations.partyOf(lease.seller), grid.relations.partyOf(cluster.accountId)),
+                List.of(relations.partyOf(lease.accountId), relations.partyOf(lease.holder())),
+                List.of(relations.partyOf(lease.seller), relations.partyOf(cluster.accountId)),
                 cluster.region,
                 lease.model,
                 term(lease.tier, lease.startS - agreement.agreedS(), lengthS(agreement, lease)),
-                grid.settings.currency().name(),
-                DealRates.of(grid).evidenceMicros(lease, priceMicros),
+                policy.settings().currency().name(),
+                new DealRates(transactions, policy.taxRules(), clock.nowS()).evidenceMicros(lease, priceMicros),
                 gpuS,
                 cluster.simulated);
     }
@@ -186,7 +198,8 @@ public record Rentals(Grid grid) {
     private long creditedMicros(Lease lease) {
         return lease.tier != Tier.GUARANTEED
                 ? 0
-                : -grid.sql()
+                : -transactions
+                        .sql()
                         .number(
                                 "SELECT SUM(micros) FROM charge WHERE account = ? AND booked_s >= ? AND lease = ? AND kind = 'CREDIT'",
                                 lease.accountId,

@@ -6,21 +6,32 @@ import java.time.Instant;
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Owners;
+import org.calx.grid.internal.state.Supply;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.grid.state.Timeline;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItems;
 
 /** Notes the terms of rentals in the log, and keeps an open item for each {@link LostLease}. Needs a transaction. */
-public record LostLeases(Grid grid) {
+public record LostLeases(
+        Transactions transactions,
+        GridClock clock,
+        ServiceRuntime runtime,
+        MarketPolicy policy,
+        Supply supply,
+        Table<Lease> leases) {
     static final String KIND = "usage";
 
     /** Lease, cluster, hold, price's start, price, and then the {@link LostLease.Terms}. */
@@ -45,16 +56,16 @@ public record LostLeases(Grid grid) {
 
     /** Takes the notes that the store has lost. Call it when the service is created. */
     public void declare() {
-        grid.runtime.recovery().onLostNote(RENT_NOTE, (_, note) -> onRent(note));
-        grid.runtime.recovery().onLostNote(TAX_NOTE, (_, note) -> find(note.number(1))
-                .ifPresent(lost -> {
+        runtime.recovery().onLostNote(RENT_NOTE, (_, note) -> onRent(note));
+        runtime.recovery()
+                .onLostNote(TAX_NOTE, (_, note) -> find(note.number(1)).ifPresent(lost -> {
                     lost.taxBps = note.number(2);
                     report(lost);
                 }));
-        grid.runtime.recovery().onLostNote(DRAW_NOTE, (_, note) -> Optional.ofNullable(grid.leases.get(note.number(1)))
+        runtime.recovery().onLostNote(DRAW_NOTE, (_, note) -> Optional.ofNullable(leases.get(note.number(1)))
                 .ifPresent(lease -> lease.use.lostEndS = Math.min(lease.use.lostEndS, note.number(2))));
-        grid.runtime.recovery().onLostNote(FEE_NOTE, (_, note) -> find(note.number(1))
-                .ifPresent(lost -> {
+        runtime.recovery()
+                .onLostNote(FEE_NOTE, (_, note) -> find(note.number(1)).ifPresent(lost -> {
                     lost.feeMicros += note.number(2);
                     report(lost);
                 }));
@@ -64,10 +75,9 @@ public record LostLeases(Grid grid) {
     public void noteRent(Lease lease, long heldMicros) {
         if (heldMicros > 0 && isPlainRental(lease)) {
             int payee = lease.placements.isEmpty() ? lease.seller : lease.placements.getFirst().payee;
-            grid.runtime
-                    .recovery()
+            runtime.recovery()
                     .note(
-                            grid.sql(),
+                            transactions.sql(),
                             RENT_NOTE,
                             lease.id,
                             lease.clusterId,
@@ -81,8 +91,8 @@ public record LostLeases(Grid grid) {
                             lease.tier.name(),
                             lease.grade.name(),
                             lease.model);
-            if (grid.vat.isPresent() && lease.taxBps != null && lease.state == LeaseState.PENDING) {
-                grid.runtime.recovery().note(grid.sql(), TAX_NOTE, lease.id, lease.taxBps);
+            if (policy.vat().isPresent() && lease.taxBps != null && lease.state == LeaseState.PENDING) {
+                runtime.recovery().note(transactions.sql(), TAX_NOTE, lease.id, lease.taxBps);
             }
         }
     }
@@ -90,13 +100,13 @@ public record LostLeases(Grid grid) {
     /** Logs a release fee, which would otherwise pass for paid hours. */
     public void noteFee(Lease lease, long micros) {
         if (micros > 0 && isPlainRental(lease)) {
-            grid.runtime.recovery().note(grid.sql(), FEE_NOTE, lease.id, micros);
+            runtime.recovery().note(transactions.sql(), FEE_NOTE, lease.id, micros);
         }
     }
 
     /** Logs that other hours pay for a workload from a time on, so that a recovery does not bill both. */
     public void noteDraw(Lease lease, long fromS) {
-        grid.runtime.recovery().note(grid.sql(), DRAW_NOTE, lease.id, fromS);
+        runtime.recovery().note(transactions.sql(), DRAW_NOTE, lease.id, fromS);
     }
 
     /** Whether all of its usage is paid to one account at the buyer's price. */
@@ -112,8 +122,8 @@ public record LostLeases(Grid grid) {
 
     private void onRent(LostNote note) {
         long id = note.number(1);
-        if (grid.leases.find(id).isPresent()) {
-            Optional.ofNullable(grid.leases.get(id)).ifPresent(lease -> onExtension(lease, note));
+        if (leases.find(id).isPresent()) {
+            Optional.ofNullable(leases.get(id)).ifPresent(lease -> onExtension(lease, note));
             return;
         }
         LostLease lost = find(id).orElseGet(() -> create(id, note.number(2)));
@@ -123,7 +133,7 @@ public record LostLeases(Grid grid) {
                 note.id(6),
                 note.id(7),
                 note.id(8),
-                Math.min(note.number(9), grid.nowS()),
+                Math.min(note.number(9), clock.nowS()),
                 Tier.valueOf(note.word(10)),
                 GradeClass.valueOf(note.word(11)),
                 note.rest(12));
@@ -138,7 +148,7 @@ public record LostLeases(Grid grid) {
             use.lostPricesMicros.put(endS, 0L);
         }
         use.lostPricesMicros.put(note.number(4), note.number(5));
-        use.lostEndS = Math.min(note.number(9), grid.nowS());
+        use.lostEndS = Math.min(note.number(9), clock.nowS());
     }
 
     /** Takes what a signed report says of a lease that the store lacks. It does nothing in a store that has never lost data. */
@@ -158,7 +168,7 @@ public record LostLeases(Grid grid) {
                             < MAX_STEPS) {
                 lost.usage
                         .computeIfAbsent(each.node(), _ -> new Timeline())
-                        .set(each.fromS(), Math.min(each.toS(), grid.nowS()), each.units());
+                        .set(each.fromS(), Math.min(each.toS(), clock.nowS()), each.units());
             }
         }
         lost.isReported = report.intervals().size() < Usage.MAX_ITEMS_PER_CALL;
@@ -168,8 +178,8 @@ public record LostLeases(Grid grid) {
     }
 
     boolean mayList(Cluster cluster) {
-        return Owners.hasLoss(grid.sql())
-                && grid.providers.isAdmitted(cluster)
+        return Owners.hasLoss(transactions.sql())
+                && supply.providers().isAdmitted(cluster)
                 && items().countOpen(KIND, clusterKey(cluster.id)) < MAX_OPEN_PER_CLUSTER;
     }
 
@@ -180,18 +190,18 @@ public record LostLeases(Grid grid) {
 
     /** Whether its agent may still report hours of it. */
     public boolean awaitsUsage(LostLease lost) {
-        Cluster cluster = grid.clusters.get(lost.clusterId);
+        Cluster cluster = supply.clusters().get(lost.clusterId);
         if (lost.heardS == 0
                 && cluster != null
                 && cluster.nodes.values().stream().anyMatch(node -> node.health != null)) {
-            lost.heardS = grid.realS();
+            lost.heardS = clock.realS();
             report(lost);
         }
         return !lost.isReported
                 && cluster != null
                 && lost.pricesMicros.firstKey() < lost.terms.endS()
-                && grid.realS() < lost.foundS + grid.settings.reportDeadlineS()
-                && (lost.heardS == 0 || grid.realS() < lost.heardS + RESEND_S);
+                && clock.realS() < lost.foundS + policy.settings().reportDeadlineS()
+                && (lost.heardS == 0 || clock.realS() < lost.heardS + RESEND_S);
     }
 
     /** Ends the item of a lease that {@link #find} has returned. */
@@ -203,7 +213,7 @@ public record LostLeases(Grid grid) {
         LostLease lost = new LostLease();
         lost.id = leaseId;
         lost.clusterId = clusterId;
-        lost.foundS = grid.realS();
+        lost.foundS = clock.realS();
         return lost;
     }
 
@@ -228,7 +238,7 @@ public record LostLeases(Grid grid) {
                                 KIND,
                                 name(lost.id),
                                 reported + "; its buyer and price are unknown, so settle it with the provider",
-                                grid.cluster(lost.clusterId).accountId)
+                                supply.clusters().require(lost.clusterId).accountId)
                         .withKey(clusterKey(lost.clusterId) + lost.id)
                         .withRemedies(null, "the venue does not pay these hours")
                 : Difference.of(
@@ -256,6 +266,6 @@ public record LostLeases(Grid grid) {
     }
 
     private OpenItems items() {
-        return new OpenItems(grid.sql());
+        return new OpenItems(transactions.sql());
     }
 }

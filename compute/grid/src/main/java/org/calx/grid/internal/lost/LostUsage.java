@@ -4,17 +4,20 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.history.Losses;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.OpenItems;
 
 /** Usage in the lost time that fits no placement of a known lease, because its move or extension is lost. Needs a transaction. */
-public record LostUsage(Grid grid, Cluster cluster) {
+public record LostUsage(
+        Transactions transactions, GridClock clock, ServiceRuntime runtime, Cluster cluster, LostLeases lostLeases) {
     /** An agent may take this long to follow a change of its plan. */
     private static final long LAG_S = 300;
 
@@ -23,7 +26,7 @@ public record LostUsage(Grid grid, Cluster cluster) {
         return interval.units() > 0
                 && lease.origin != Lease.Origin.DISK
                 && placement.units == lease.units
-                && Losses.last(grid.sql())
+                && Losses.last(transactions.sql())
                         .filter(loss -> placement.fromS <= timeS(loss.fromNs()) + LAG_S
                                 && placement.toS > timeS(loss.fromNs()) + LAG_S
                                 && interval.fromS() >= timeS(loss.fromNs())
@@ -42,17 +45,17 @@ public record LostUsage(Grid grid, Cluster cluster) {
                         && !last.pricesMicros.containsValue(0L)) {
             return;
         }
-        Losses.last(grid.sql()).ifPresent(loss -> {
+        Losses.last(transactions.sql()).ifPresent(loss -> {
             long toS = Math.min(interval.toS(), timeS(loss.toNs()));
             long atS = toS - LAG_S;
             if (toS > interval.fromS()
                     && atS > Math.max(place.getFirst().startS, timeS(loss.fromNs()))
                     && !isBilled(place, interval, atS)
-                    && new LostLeases(grid).mayList(cluster)) {
+                    && lostLeases.mayList(cluster)) {
                 String text =
                         "cluster %d reports usage until %s, which is not billed because a move or an extension is lost; settle it with the provider"
                                 .formatted(cluster.id, Instant.ofEpochSecond(toS));
-                new OpenItems(grid.sql())
+                new OpenItems(transactions.sql())
                         .reportOnce(Difference.of(
                                         LostLeases.KIND, "lease " + last.id, text, last.accountId, cluster.accountId)
                                 .withKey(LostLeases.clusterKey(cluster.id) + last.id + " after " + loss.toNs())
@@ -75,6 +78,6 @@ public record LostUsage(Grid grid, Cluster cluster) {
 
     private long timeS(long logNs) {
         return TimeUnit.NANOSECONDS.toSeconds(
-                grid.followsVenueClock() ? grid.runtime.venue().venue().venueTimeNs(logNs) : logNs);
+                clock.followsVenueClock() ? runtime.venue().venue().venueTimeNs(logNs) : logNs);
     }
 }

@@ -42,7 +42,6 @@ import org.calx.grid.api.internal.Sizing.ReportShares;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Shape;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.job.Batches;
 import org.calx.grid.job.JobRuns;
 import org.calx.grid.protocol.Enrolment.Outcome;
@@ -100,7 +99,7 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
                             planned,
                             service.grid.commission.quoted(),
                             new Batches(service.tasks).ownHours(caller.accountId(), request),
-                            Purchase.of(planned).map(new WholePrices(service.grid, caller.accountId())::of));
+                            Purchase.of(planned).map(service.pricesFor(caller.accountId())::of));
                 });
         methods.stored(
                 command(

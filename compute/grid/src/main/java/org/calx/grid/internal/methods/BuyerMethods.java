@@ -62,7 +62,6 @@ import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Shape;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.money.Focus;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -228,7 +227,7 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods, AccountNa
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, request) -> {
                     Lease lease = grid.leases.owned(caller.accountId(), request.leaseId());
-                    return new WholePrices(grid, caller.accountId())
+                    return service.pricesFor(caller.accountId())
                             .addTo(service.leases.quoteExtensionTerms(lease, request), lease.taxBps);
                 });
         methods.inMemory(

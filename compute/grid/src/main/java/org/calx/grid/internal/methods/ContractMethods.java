@@ -45,8 +45,11 @@ import org.calx.grid.internal.api.ContractApi.TenderTerms;
 import org.calx.grid.internal.api.ContractApi.TenderView;
 import org.calx.grid.internal.contracts.Deposits;
 import org.calx.grid.internal.facts.TitleSecurity;
+import org.calx.grid.internal.state.Customers;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.ForwardDeals;
 import org.calx.grid.internal.state.Tender;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.views.ContractViews;
 import org.calx.grid.market.Tenders;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -54,6 +57,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.model.Rating;
 import org.calx.service.ServiceMethods;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.NoParams;
 
@@ -93,20 +97,33 @@ final class ContractMethods {
             Optional.empty(),
             Optional.empty());
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final ServiceRuntime runtime;
+    private final Customers customers;
+    private final ForwardDeals forwardDeals;
     private final Tenders tenders;
     private final ContractViews views;
     private final ServiceMethods<Grid> methods;
     private final TitleSecurity titleSecurity;
     private final Deposits deposits;
 
-    ContractMethods(Tenders tenders, ServiceMethods<Grid> methods) {
+    ContractMethods(
+            Transactions transactions,
+            ServiceRuntime runtime,
+            Customers customers,
+            ForwardDeals forwardDeals,
+            Tenders tenders,
+            ServiceMethods<Grid> methods,
+            ContractViews views) {
         this.tenders = tenders;
         this.methods = methods;
-        grid = tenders.grid();
-        views = new ContractViews(grid, tenders);
-        titleSecurity = new TitleSecurity(grid, grid.runtime, grid.contracts);
-        deposits = new Deposits(grid, grid.runtime, grid.customers, grid.accounts);
+        this.transactions = transactions;
+        this.runtime = runtime;
+        this.customers = customers;
+        this.forwardDeals = forwardDeals;
+        this.views = views;
+        titleSecurity = new TitleSecurity(transactions, runtime, forwardDeals.contracts());
+        deposits = new Deposits(transactions, runtime, customers, customers.accounts());
     }
 
     void declare() {
@@ -164,7 +181,7 @@ final class ContractMethods {
     }
 
     private TenderList list(int accountId) {
-        return new TenderList(grid.tenders.open().stream()
+        return new TenderList(forwardDeals.tenders().open().stream()
                 .sorted(Comparator.comparing((Tender tender) -> tender.accountId != accountId)
                         .thenComparing(
                                 tender -> tender.answers.stream().noneMatch(answer -> answer.providerId() == accountId))
@@ -196,7 +213,7 @@ final class ContractMethods {
                         new Paging(100, Optional.empty()),
                         new FirmContractPage(List.of(CONTRACT), Optional.empty())),
                 (caller, paging) -> {
-                    List<FirmContract> found = grid.contracts.ofParty(caller.accountId(), paging);
+                    List<FirmContract> found = forwardDeals.contracts().ofParty(caller.accountId(), paging);
                     return new FirmContractPage(
                             found.stream()
                                     .map(contract -> views.view(contract, caller.accountId()))
@@ -228,7 +245,8 @@ final class ContractMethods {
     }
 
     private FirmContract draft(int accountId, AcceptAnswer id) {
-        return grid.tenders
+        return forwardDeals
+                .tenders()
                 .find(id.tenderId())
                 .filter(Tender::isOpen)
                 .flatMap(tender -> tender.answers.stream()
@@ -307,7 +325,7 @@ final class ContractMethods {
     }
 
     private ContractGuarantee guarantee(int accountId, FirmContractId id) {
-        return Stream.ofNullable(grid.contracts.get(id.contractId()))
+        return Stream.ofNullable(forwardDeals.contracts().get(id.contractId()))
                 .flatMap(contract -> Stream.of(contract.buyer, contract.provider))
                 .filter(party -> party.involves(accountId))
                 .findFirst()
@@ -318,7 +336,8 @@ final class ContractMethods {
     }
 
     private FirmContract ofParty(int accountId, FirmContractId id) {
-        return grid.contracts
+        return forwardDeals
+                .contracts()
                 .find(id.contractId())
                 .filter(contract -> contract.accountId == accountId || contract.counterparty() == accountId)
                 .orElseThrow(() -> NOT_FOUND.because("you have no contract " + id.contractId()));

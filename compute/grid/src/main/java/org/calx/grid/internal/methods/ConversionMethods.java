@@ -33,7 +33,6 @@ import org.calx.grid.api.Trading.OrderSide;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.market.ConversionViews;
 import org.calx.grid.market.Conversions;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -132,7 +131,7 @@ record ConversionMethods(GridService service, ServiceMethods<Grid> methods) {
                     return new Quoted.ConversionSum(
                             planned,
                             service.grid.commission.quoted(),
-                            Purchase.of(planned).map(new WholePrices(service.grid, caller.accountId())::of));
+                            Purchase.of(planned).map(service.pricesFor(caller.accountId())::of));
                 });
         methods.stored(
                 command(

@@ -13,6 +13,7 @@ import org.calx.grid.internal.providers.GpuVerifier;
 import org.calx.grid.internal.recovery.GridRecovery;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.CardJournal;
+import org.calx.grid.internal.views.ContractViews;
 import org.calx.grid.job.StoredFiles;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
@@ -34,18 +35,19 @@ public final class GridMethods {
 
     /** Declares all of them, in the order of the API reference. */
     public static void declare(GridService service, ServiceApi api, ConfigFile config) {
-        ServiceMethods<Grid> methods = new ServiceMethods<>(service.grid.runtime, api, service::transact);
-        methods.beforeEach((grid, caller) -> grid.actor.set(caller));
-        methods.beforeEachCommand((grid, _) -> grid.actor.beginCommand());
+        Grid grid = service.grid;
+        ServiceMethods<Grid> methods = new ServiceMethods<>(grid.runtime, api, service::transact);
+        methods.beforeEach((_, caller) -> grid.actor.set(caller));
+        methods.beforeEachCommand((_, _) -> grid.actor.beginCommand());
         GridOrphans.declare(service, api);
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();
-        AccountNames names = new AccountNames(service.grid.runtime::venue, config);
+        AccountNames names = new AccountNames(grid.runtime::venue, config);
         new BuyerMethods(service, methods, names).declare();
         new PaperMethods(service, methods, names).declare(api);
         new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
         new TaskMethods(service, methods).declare();
-        new StorageMethods(new StoredFiles(service.grid, service.jobFiles.files()), methods).declare();
+        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), methods).declare();
         new EndpointMethods(service, methods).declare();
         new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();
@@ -54,21 +56,23 @@ public final class GridMethods {
         new DeliveryMethods(service, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
-        new ProviderMethods(service.grid, service.grid.providers, service.matcher, methods).declare();
+        new ProviderMethods(grid, grid.policy, grid.providers, service.matcher, methods, service::pricesFor).declare();
         new AvailabilityMethods(service, methods).declare();
         new AttestationMethods(service, methods, GpuVerifier.trusting(config.optionalPath(GpuVerifier.ROOTS_KEY)))
                 .declare();
         new BookMethods(service, methods).declare(api);
         new ConversionMethods(service, methods).declare();
-        new HedgeRequestMethods(service.grid.hedgeRequests, service.hedgeRequests, methods).declare();
-        new ContractMethods(service.tenders, methods).declare();
-        new BudgetMethods(service.grid, service.grid.customers, new UserBudgets(service.grid), service.bills, methods)
-                .declare(api);
+        new HedgeRequestMethods(grid.hedgeRequests, service.hedgeRequests, methods).declare();
+        ContractViews views =
+                new ContractViews(grid, grid.clock, grid.policy, grid.clusters, grid.contractValues, service.tenders);
+        new ContractMethods(grid, grid.runtime, grid.customers, grid.forwardDeals, service.tenders, methods, views)
+                .declare();
+        new BudgetMethods(grid, grid.customers, new UserBudgets(grid), service.bills, methods).declare(api);
         new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();
         new CardMethods(service.cardDesk.cards(), methods).declare();
         new GridRecovery(
-                        service.grid,
+                        grid,
                         service.leases,
                         service.settlement,
                         service.instances,
@@ -76,14 +80,8 @@ public final class GridMethods {
                         service.unclaimedDesk)
                 .declare(api);
         new LeaseSync(service, methods).declare(api);
-        new TitleSync(service.grid, service.grid.clock, service.grid.bookings, service.grid.nodes).declare(api);
-        SealedSecrets.declare(
-                service.grid,
-                service.grid.runtime,
-                service.grid.accounts,
-                service.grid.allWorkloads,
-                api,
-                service.tasks.secrets());
+        new TitleSync(grid, grid.clock, grid.bookings, grid.nodes).declare(api);
+        SealedSecrets.declare(grid, grid.runtime, grid.accounts, grid.allWorkloads, api, service.tasks.secrets());
         shareFacts(service, api, config);
         allowWhileRestricted(api);
     }
@@ -146,7 +144,11 @@ public final class GridMethods {
         SharedFacts.GRADED_NODES.serve(
                 api,
                 query -> grid.transact(() -> new GradeFacts(grid.clusters, grid.providers, grid.gpus).answer(query)));
-        SharedFacts.RENTALS.serve(api, query -> grid.transact(() -> new Rentals(grid).page(query)));
+        SharedFacts.RENTALS.serve(
+                api,
+                query -> grid.transact(
+                        () -> new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases)
+                                .page(query)));
         SharedFacts.RENTED_STAKE.serve(
                 api,
                 _ -> grid.transact(
@@ -161,7 +163,7 @@ public final class GridMethods {
                                 grid.clusters,
                                 grid.nodes,
                                 grid.leases,
-                                new Rentals(grid))
+                                new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases))
                         .of(query.accountId())));
         SharedFacts.CAPACITY.serve(
                 api,

@@ -45,7 +45,6 @@ import org.calx.grid.instance.Instances;
 import org.calx.grid.instance.Templates;
 import org.calx.grid.internal.serve.Startups;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.protocol.Storing;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -170,7 +169,7 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                                 new Disks.InstanceSpec(SPEC, Optional.empty(), Optional.empty()),
                                 exampleQuote())
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
-                (caller, spec) -> new WholePrices(service.grid, caller.accountId())
+                (caller, spec) -> service.pricesFor(caller.accountId())
                         .addTo(service.instances.quoteTerms(caller.accountId(), spec)));
         methods.stored(
                 command(

@@ -18,7 +18,6 @@ import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.internal.money.ProviderTax;
 import org.calx.grid.internal.money.RentTax;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
@@ -85,7 +84,7 @@ public record PaperMethods(GridService service, ServiceMethods<Grid> methods, Ac
                         "Lists the VAT that waits to be set off against providers' next payments.",
                         new NoParams(),
                         new ProviderTax.OwedTax(1, BigDecimal.TEN)),
-                (grid, _, _) -> new ProviderTax(grid).owed());
+                (grid, _, _) -> new ProviderTax(grid, grid.clock, grid.runtime, grid.policy, grid.customers).owed());
         methods.stored(
                 command(
                         "record_provider_tax",
@@ -93,7 +92,8 @@ public record PaperMethods(GridService service, ServiceMethods<Grid> methods, Ac
                         "Records VAT that the venue pays a provider by bank, so that it is not set off too.",
                         new ProviderTax.TaxTransfer(1, BigDecimal.TEN, "VAT 2027-01"),
                         new ProviderTax.OwedTax(1, BigDecimal.ZERO)),
-                (grid, _, transfer) -> new ProviderTax(grid).record(transfer));
+                (grid, _, transfer) ->
+                        new ProviderTax(grid, grid.clock, grid.runtime, grid.policy, grid.customers).record(transfer));
         methods.stored(
                 query(
                         "get_whole_price",
@@ -101,7 +101,8 @@ public record PaperMethods(GridService service, ServiceMethods<Grid> methods, Ac
                         "Returns the tax and the cost of leaving for an amount that the caller names, such as a bid.",
                         new Purchase(PurchaseKind.LEASE, WholePrice.EXAMPLE.total(), Optional.empty(), 0, 0),
                         WholePrice.EXAMPLE),
-                (grid, caller, purchase) -> new WholePrices(grid, caller.accountId()).of(purchase));
+                (grid, caller, purchase) ->
+                        service.pricesFor(caller.accountId()).of(purchase));
         methods.stored(
                 query(
                                 "get_lease_charges",

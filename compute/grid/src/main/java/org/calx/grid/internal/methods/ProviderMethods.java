@@ -7,6 +7,7 @@ import static org.calx.service.ServiceMethods.query;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.internal.Choosing.Admission;
@@ -16,8 +17,10 @@ import org.calx.grid.api.internal.Choosing.ProviderChoice;
 import org.calx.grid.api.internal.Choosing.ProviderView;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.Sizing;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Providers;
 import org.calx.grid.internal.state.Shape;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.market.Matcher;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -29,7 +32,13 @@ import org.calx.service.method.MethodSpec;
 import org.calx.service.method.NoParams;
 
 /** The methods with which operators admit providers and buyers choose among them and get quotes. */
-record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceMethods<Grid> methods) {
+record ProviderMethods(
+        Transactions transactions,
+        MarketPolicy policy,
+        Providers providers,
+        Matcher matcher,
+        ServiceMethods<Grid> methods,
+        IntFunction<WholePrices> prices) {
     private static final ProviderView PROVIDER = new ProviderView(
             3, "north-1", "DE", false, Admission.ADMITTED, List.of("H100"), BigDecimal.valueOf(960), BigDecimal.TWO, 0);
     private static final ProviderAccount ACCOUNT = new ProviderAccount(12, Admission.ADMITTED, List.of(PROVIDER));
@@ -41,9 +50,9 @@ record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceM
                         "get_quote",
                         Access.PUBLIC,
                         "Returns the best match for a demand among admitted providers, and its total."),
-                (caller, asked) -> grid.taxRules.role().isEmpty()
+                (caller, asked) -> policy.taxRules().role().isEmpty()
                         ? bestMatch(caller, asked)
-                        : grid.transact(() -> bestMatch(caller, asked)));
+                        : transactions.transact(() -> bestMatch(caller, asked)));
         methods.stored(
                 quote("get_own_quote", Access.READ, "Returns the same among the providers that serve the account."),
                 this::bestMatch);
@@ -117,6 +126,6 @@ record ProviderMethods(Grid grid, Providers providers, Matcher matcher, ServiceM
                 asked.demand(),
                 Shape.of(asked.minimum()),
                 asked.providerId(),
-                new WholePrices(grid, caller.accountId())::addTo);
+                prices.apply(caller.accountId())::addTo);
     }
 }

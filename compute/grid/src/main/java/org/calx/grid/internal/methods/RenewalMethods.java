@@ -32,7 +32,6 @@ import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.job.JobSpec;
 import org.calx.grid.market.Renewals;
@@ -153,7 +152,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 new RenewalPlan(terms),
                 Optional.of(Quoted.NOTICE_DAYS),
                 terms.map(found -> Purchase.of(plan.quote().orElseThrow(), found))
-                        .map(new WholePrices(service.grid, accountId)::of));
+                        .map(service.pricesFor(accountId)::of));
     }
 
     private Optional<RenewalTerms> terms(TaskPlan plan, PlanRenewal request) {

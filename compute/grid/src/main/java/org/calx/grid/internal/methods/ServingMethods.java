@@ -85,7 +85,9 @@ record ServingMethods(Services services, ServiceMethods<Grid> methods) {
                             planned,
                             grid.commission.quoted(),
                             services.ownHours(caller.accountId(), file),
-                            Optional.of(new WholePrices(grid, caller.accountId()).of(Purchase.of(planned))));
+                            Optional.of(
+                                    new WholePrices(grid, grid.clock, grid.policy, grid.clusters, caller.accountId())
+                                            .of(Purchase.of(planned))));
                 });
         methods.stored(
                 command(

@@ -34,7 +34,6 @@ import org.calx.grid.api.internal.OpenTerminal;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.internal.service.GridService;
-import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.job.Batches;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Grid;
@@ -93,7 +92,7 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                             planned.quote()
                                     .map(quote ->
                                             Purchase.ofJob(planned.demand().orElseThrow(), quote))
-                                    .map(new WholePrices(service.grid, caller.accountId())::of));
+                                    .map(service.pricesFor(caller.accountId())::of));
                 });
         methods.stored(
                 command(

@@ -3,9 +3,10 @@ package org.calx.grid.internal.money;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.internal.state.FirmContract;
-import org.calx.grid.state.Grid;
+import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 
 /**
  * What a customer knows a lease's charges by. Names are looked up and not copied, so that erasure reaches them.
@@ -15,16 +16,18 @@ import org.calx.grid.state.Lease;
  */
 public record BilledWorkload(String type, String name, int userId) {
     /** Needs a transaction. */
-    public static BilledWorkload of(Grid grid, long leaseId) {
-        Lease lease = grid.leases.find(leaseId).orElseThrow();
-        Optional<Job> job = grid.jobs.find(lease.use.jobId);
-        return grid.instances
+    public static BilledWorkload of(
+            Table<Lease> leases, Table<FirmContract> contracts, Workloads workloads, long leaseId) {
+        Lease lease = leases.find(leaseId).orElseThrow();
+        Optional<Job> job = workloads.jobs().find(lease.use.jobId);
+        return workloads
+                .instances()
                 .find(lease.instanceId)
                 .map(instance -> new BilledWorkload("Instance", instance.name, lease.userId))
-                .or(() -> job.flatMap(replica -> grid.deployments.find(replica.serviceId))
+                .or(() -> job.flatMap(replica -> workloads.deployments().find(replica.serviceId))
                         .map(service -> new BilledWorkload("Service", service.name, lease.userId)))
                 .or(() -> job.map(found -> new BilledWorkload("Job", found.name, lease.userId)))
-                .or(() -> grid.contracts
+                .or(() -> contracts
                         .find(lease.contract())
                         .filter(contract -> contract.accountId == lease.accountId || contract.id == leaseId)
                         .filter(FirmContract::isTendered)

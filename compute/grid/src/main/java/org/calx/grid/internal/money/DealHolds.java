@@ -9,9 +9,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
+import org.calx.grid.internal.state.CardCredit;
 import org.calx.grid.internal.state.CardCredit.Funding;
+import org.calx.grid.internal.state.ForwardDeals;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Document;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Settings;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.Entry;
 import org.calx.service.internal.journal.JournalStore;
@@ -20,7 +26,13 @@ import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.journal.Pocket;
 
 /** What the documents of the compute market say that each deal holds. Needs a transaction. */
-public record DealHolds(Grid grid) {
+public record DealHolds(
+        Transactions transactions,
+        Settings settings,
+        Table<Account> accounts,
+        Table<Lease> leases,
+        ForwardDeals forwardDeals,
+        CardCredit cardCredit) {
     /** Returns the deals of all open documents that can hold cash. */
     public List<DealId> open() {
         return openDocuments().map(GridDeals::of).distinct().toList();
@@ -48,14 +60,14 @@ public record DealHolds(Grid grid) {
 
     /** Gives each deal that holds cash its opening entry, if the store is from before the journal. */
     public void postOpeningEntries(GridJournal journal) {
-        if (!new JournalStore(grid.sql()).isEmpty()) {
+        if (!new JournalStore(transactions.sql()).isEmpty()) {
             return;
         }
         // Earlier releases kept one sum of card money for a lease and all its parts.
         Map<Long, Long> assignedMicros = new HashMap<>();
         openDocuments().forEach(document -> {
             DealId deal = GridDeals.of(document);
-            Optional<Funding> card = grid.cardCredit.funding(PaymentCause.describe(Purpose.RENT, deal, Period.NONE));
+            Optional<Funding> card = cardCredit.funding(PaymentCause.describe(Purpose.RENT, deal, Period.NONE));
             List<Leg> legs = new ArrayList<>();
             for (Held held : Held.allOf(document)) {
                 long cardMicros = 0;
@@ -68,7 +80,7 @@ public record DealHolds(Grid grid) {
                 }
                 legs.add(opening(held.pocket(), held.micros() - cardMicros));
             }
-            journal.journal().post(new Entry(deal, Entry.OPENING, Period.NONE, grid.settings.currency(), legs));
+            journal.journal().post(new Entry(deal, Entry.OPENING, Period.NONE, settings.currency(), legs));
         });
     }
 
@@ -78,20 +90,20 @@ public record DealHolds(Grid grid) {
     }
 
     private Stream<Document> openDocuments() {
-        return Stream.of(grid.leases, grid.orders, grid.contracts, grid.conversions, grid.accounts)
+        return Stream.of(leases, forwardDeals.orders(), forwardDeals.contracts(), forwardDeals.conversions(), accounts)
                 .flatMap(table -> table.open().stream());
     }
 
     private Stream<? extends Document> documents(DealId deal) {
         long number = deal.number();
         return switch (deal.kind()) {
-            case GridDeals.LEASE -> grid.leases.find(number).stream();
-            case GridDeals.BID -> grid.orders.find(number).stream();
-            case GridDeals.BOND -> grid.accounts.find(number).stream();
+            case GridDeals.LEASE -> leases.find(number).stream();
+            case GridDeals.BID -> forwardDeals.orders().find(number).stream();
+            case GridDeals.BOND -> accounts.find(number).stream();
             case GridDeals.CONTRACT ->
                 Stream.concat(
-                        grid.contracts.find(number).stream(),
-                        grid.conversions.open().stream().filter(conversion -> conversion.leaseId == number));
+                        forwardDeals.contracts().find(number).stream(),
+                        forwardDeals.conversions().open().stream().filter(conversion -> conversion.leaseId == number));
             default -> Stream.empty();
         };
     }

@@ -34,6 +34,7 @@ public final class GridJournal {
     private final Grid grid;
     private final Payments payments;
     private final Statements statements;
+    private final Sales sales;
     private final LeaseMoney leases;
     private final OutageHours outageHours;
     private final Queue<Posting> waiting = new ArrayDeque<>();
@@ -49,10 +50,20 @@ public final class GridJournal {
     public GridJournal(Grid grid, ObjLongConsumer<Lease> budgets) {
         this.grid = grid;
         payments = new Payments(grid.runtime, grid.settings.currency(), grid::realS, Payments.Reference.SUBJECT);
-        statements = new Statements(grid, budgets);
+        sales = new Sales(
+                grid,
+                grid.clock,
+                grid.policy,
+                new ProviderTax(grid, grid.clock, grid.runtime, grid.policy, grid.customers));
+        statements = new Statements(grid, grid.clock, grid.policy, sales, grid.leases, budgets);
         leases = new LeaseMoney(grid, grid.clock, grid.customers, this);
         outageHours = new OutageHours(grid, this);
         grid.beforeCommit(this::finish);
+    }
+
+    /** Returns what books the tax of its payments. */
+    public Sales sales() {
+        return sales;
     }
 
     /** Returns the payments that entries have caused, and their answers. */

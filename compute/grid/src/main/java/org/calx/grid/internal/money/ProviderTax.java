@@ -3,10 +3,14 @@ package org.calx.grid.internal.money;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
 import org.calx.model.ProtocolVersion;
+import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.tax.TaxAccount;
 import org.calx.service.internal.tax.TaxLedger;
 import org.calx.service.method.ApiException;
@@ -18,7 +22,8 @@ import org.calx.view.MarketView;
  * the commission, to an account that cannot pay, so tax that the venue owes a provider is set off against its next
  * commissions, or paid by bank.
  */
-public record ProviderTax(Grid grid) {
+public record ProviderTax(
+        Transactions transactions, GridClock clock, ServiceRuntime runtime, MarketPolicy policy, Customers customers) {
     /** Tax that is not set off yet. */
     public record OwedTax(
             @Field("The provider.") int accountId,
@@ -43,7 +48,7 @@ public record ProviderTax(Grid grid) {
      */
     public OwedTax record(TaxTransfer transfer) {
         int providerId = transfer.accountId();
-        Account provider = grid.accounts.get(providerId);
+        Account provider = customers.accounts().get(providerId);
         if (provider == null || !provider.taxTransfers.contains(transfer.reference())) {
             long micros = Amounts.micros("amount", transfer.amount());
             long owedMicros = Math.max(0, -dueMicros(providerId));
@@ -53,14 +58,14 @@ public record ProviderTax(Grid grid) {
             if (micros > owedMicros) {
                 throw ApiException.invalid("amount", "must be at most " + Amounts.decimal(owedMicros));
             }
-            grid.changed(grid.account(providerId)).taxTransfers.add(transfer.reference());
+            transactions.changed(customers.account(providerId)).taxTransfers.add(transfer.reference());
             add(providerId, micros);
         }
         return new OwedTax(providerId, Amounts.decimal(-dueMicros(providerId)));
     }
 
     private long dueMicros(int providerId) {
-        return grid.sql().number("SELECT micros FROM provider_tax WHERE account = ?", providerId);
+        return transactions.sql().number("SELECT micros FROM provider_tax WHERE account = ?", providerId);
     }
 
     void onSale(int providerId, long commissionMicros, long keptMicros) {
@@ -77,7 +82,7 @@ public record ProviderTax(Grid grid) {
      * @return negative for what is returned
      */
     public long take(int providerId, long commissionMicros, long maxMicros) {
-        if (grid.runtime.venue().venue().protocolVersion() < ProtocolVersion.THIN_VENUE.number()) {
+        if (runtime.venue().venue().protocolVersion() < ProtocolVersion.THIN_VENUE.number()) {
             // The exchange takes no payments for the venue yet, so the tax waits for the upgrade.
             return 0;
         }
@@ -90,7 +95,8 @@ public record ProviderTax(Grid grid) {
 
     /** The providers with tax that is not set off yet. */
     public List<OwedTax> owed() {
-        return grid.sql()
+        return transactions
+                .sql()
                 .query(
                         "SELECT account, micros FROM provider_tax WHERE micros <> 0 ORDER BY account",
                         row -> new OwedTax(row.getInt(1), Amounts.decimal(-row.getLong(2))));
@@ -98,7 +104,8 @@ public record ProviderTax(Grid grid) {
 
     private void add(int providerId, long micros) {
         if (micros != 0) {
-            grid.sql()
+            transactions
+                    .sql()
                     .update(
                             "INSERT INTO provider_tax VALUES (?, ?) ON CONFLICT (account) DO UPDATE SET micros = provider_tax.micros + excluded.micros",
                             providerId,
@@ -110,11 +117,12 @@ public record ProviderTax(Grid grid) {
     private void post(TaxAccount debit, TaxAccount credit, long micros) {
         if (micros != 0) {
             long day = 0;
-            for (MarketView market : grid.runtime.venue().listings().markets()) {
+            for (MarketView market : runtime.venue().listings().markets()) {
                 day = Math.max(day, market.businessDay());
             }
-            LocalDate date = day > 0 ? LocalDate.ofEpochDay(day) : grid.taxRules.date(grid.nowS());
-            new TaxLedger(grid.sql()).transfer(date, grid.settings.currency(), debit, credit, micros);
+            LocalDate date =
+                    day > 0 ? LocalDate.ofEpochDay(day) : policy.taxRules().date(clock.nowS());
+            new TaxLedger(transactions.sql()).transfer(date, policy.settings().currency(), debit, credit, micros);
         }
     }
 }

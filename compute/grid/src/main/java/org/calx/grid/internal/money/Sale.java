@@ -2,8 +2,9 @@ package org.calx.grid.internal.money;
 
 import java.util.List;
 import java.util.Optional;
-import org.calx.grid.state.Grid;
-import org.calx.grid.state.Lease;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.PaperSeries;
 import org.calx.service.internal.tax.TaxEntry;
@@ -20,7 +21,8 @@ import org.calx.service.internal.tax.TaxTerms;
  * The payer is charged the deal's net price, plus the tax that applies to it now.
  */
 public final class Sale {
-    private final Grid grid;
+    private final Transactions transactions;
+    private final MarketPolicy policy;
     private final TaxRules rules;
     private final DealRates rates;
     private final TaxLedger ledger;
@@ -52,20 +54,21 @@ public final class Sale {
     private record Part(Terms terms, long micros) {}
 
     /** Begins a charge for this many GPU-seconds, core-seconds or GB-seconds. */
-    public Sale(Grid grid, Subject subject, long unitS) {
-        this.grid = grid;
+    public Sale(
+            Transactions transactions,
+            GridClock clock,
+            MarketPolicy policy,
+            ProviderTax providerTax,
+            Subject subject,
+            long unitS) {
+        this.transactions = transactions;
+        this.policy = policy;
+        this.providerTax = providerTax;
         this.subject = subject;
-        rules = grid.taxRules;
-        ledger = new TaxLedger(grid.sql());
-        rates = DealRates.of(grid);
+        rules = policy.taxRules();
+        ledger = new TaxLedger(transactions.sql());
+        rates = new DealRates(transactions, policy.taxRules(), clock.nowS());
         unlistedUnitS = unitS;
-        providerTax = new ProviderTax(grid);
-    }
-
-    /** Begins a payment that is on no bill. Only a venue with a role invoices it. */
-    public static Sale offBill(Grid grid, Lease lease, String item, long suppliedS, Long taxBps) {
-        return new Sale(
-                grid, new Subject(PaperSeries.OTHER, lease.contract(), item, "", suppliedS, grid.nowS(), taxBps), 0);
     }
 
     /** The tax in the payments so far. */
@@ -148,14 +151,16 @@ public final class Sale {
     /** First what was sold at the time of the supply, then what was sold later, and then the rest. */
     private List<Part> refundable(int payer, int payee) {
         String deal = " FROM taxed_sale WHERE contract = ? AND payer = ? AND payee = ?";
-        long fromS = grid.sql()
+        long fromS = transactions
+                .sql()
                 .number(
                         "SELECT MAX(from_s)" + deal + " AND from_s <= ?",
                         subject.contractId,
                         payer,
                         payee,
                         subject.suppliedS);
-        return grid.sql()
+        return transactions
+                .sql()
                 .query(
                         "SELECT role, terms, purchase_terms, micros" + deal
                                 + " AND micros > 0 ORDER BY from_s < ?, from_s, terms",
@@ -182,7 +187,8 @@ public final class Sale {
                 .orElse(terms.sale.bps() == 0 ? Posting.NONE : Posting.UNCOVERED);
         int supplierId = terms.role.equals(Optional.of(Role.AGENT)) ? payee : 0;
         taxMicros += enter(
-                new Heading(payer, subject.series, grid.settings.currency(), supplierId, terms.sale, posting), micros);
+                new Heading(payer, subject.series, policy.settings().currency(), supplierId, terms.sale, posting),
+                micros);
         maxBps = Math.max(maxBps, terms.sale.bps());
         if (posting == Posting.SALE) {
             // A price that includes any rate also includes that of its provider.
@@ -191,13 +197,19 @@ public final class Sale {
                     isIncluded ? 0 : terms.sale.excessOver(terms.purchase, new Gross(micros - commissionMicros));
             enter(
                     new Heading(
-                            payee, PaperSeries.SELFBILL, grid.settings.currency(), 0, terms.purchase, Posting.PURCHASE),
+                            payee,
+                            PaperSeries.SELFBILL,
+                            policy.settings().currency(),
+                            0,
+                            terms.purchase,
+                            Posting.PURCHASE),
                     micros - commissionMicros - keptMicros);
             providerTax.onSale(payee, commissionMicros, keptMicros);
         }
         unlistedUnitS = 0;
         if (payer != payee) {
-            grid.sql()
+            transactions
+                    .sql()
                     .update(
                             "INSERT INTO taxed_sale VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (contract, payer, payee, role, terms, purchase_terms)"
                                     + " DO UPDATE SET micros = taxed_sale.micros + excluded.micros",

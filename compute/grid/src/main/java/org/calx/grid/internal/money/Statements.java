@@ -12,10 +12,13 @@ import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Document;
-import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Table;
 import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.tax.BillingRegister;
 import org.calx.service.internal.tax.PaperSeries;
@@ -34,15 +37,29 @@ public final class Statements {
     private static final String KEPT_TAX = "VAT kept back";
     private static final String OUTAGE_HOURS = "Hours during an outage of the venue";
 
-    private final Grid grid;
+    private final Transactions transactions;
+    private final GridClock clock;
+    private final MarketPolicy policy;
+    private final Sales sales;
+    private final Table<Lease> leases;
     private final ObjLongConsumer<Lease> budgets;
 
     /** A line of an account's payout statement. */
     private record Item(int accountId, String text) {}
 
-    Statements(Grid grid, ObjLongConsumer<Lease> budgets) {
+    Statements(
+            Transactions transactions,
+            GridClock clock,
+            MarketPolicy policy,
+            Sales sales,
+            Table<Lease> leases,
+            ObjLongConsumer<Lease> budgets) {
         this.budgets = budgets;
-        this.grid = grid;
+        this.transactions = transactions;
+        this.clock = clock;
+        this.policy = policy;
+        this.sales = sales;
+        this.leases = leases;
     }
 
     /**
@@ -58,9 +75,9 @@ public final class Statements {
                 itemText(kind, lease == null ? ((FirmContract) subject).model : lease.model),
                 lease == null ? "" : unit(kind, lease.model),
                 suppliedS,
-                kind == BillItem.Kind.USAGE ? suppliedS : grid.nowS(),
+                kind == BillItem.Kind.USAGE ? suppliedS : clock.nowS(),
                 lease == null ? ((FirmContract) subject).taxBps : lease.taxBps);
-        return new BillItem(subject, kind, new Sale(grid, sold, unitS));
+        return new BillItem(subject, kind, sales.begin(sold, unitS));
     }
 
     /** Returns the text of a charge on an invoice. */
@@ -94,7 +111,7 @@ public final class Statements {
         Map<Item, Long> earnedMicros = new LinkedHashMap<>();
         for (Posting.Transfer line : cancelled) {
             long micros = addFlow(earnedMicros, line.flow().reversed(), RENT, RENT, line.micros());
-            charge(BillItem.credit(grid.leases.find(posting.deal().number()).orElseThrow()), Period.NONE, micros);
+            charge(BillItem.credit(leases.find(posting.deal().number()).orElseThrow()), Period.NONE, micros);
         }
         long billedMicros = 0;
         for (Posting.Line each : posting.lines) {
@@ -170,11 +187,11 @@ public final class Statements {
 
     /** Usage that ran wholly in another month gets lines that name that month. */
     private Optional<YearMonth> earlierMonth(Posting posting) {
-        TaxRules rules = grid.taxRules;
+        TaxRules rules = policy.taxRules();
         return Optional.of(YearMonth.from(rules.date(posting.period.fromS())))
                 .filter(month -> posting.type == GridEntryType.USAGE
                         && posting.period.toS() <= rules.startS(month.plusMonths(1))
-                        && !month.equals(YearMonth.from(rules.date(grid.nowS()))));
+                        && !month.equals(YearMonth.from(rules.date(clock.nowS()))));
     }
 
     /** Adds to the total of this UTC month, and to a line of the payout statement. */
@@ -182,11 +199,12 @@ public final class Statements {
         if (micros == 0) {
             return;
         }
-        grid.sql()
+        transactions
+                .sql()
                 .update(
                         "INSERT INTO earning VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = earning.micros + excluded.micros",
                         item.accountId,
-                        YearMonth.from(Instant.ofEpochSecond(grid.nowS()).atOffset(ZoneOffset.UTC))
+                        YearMonth.from(Instant.ofEpochSecond(clock.nowS()).atOffset(ZoneOffset.UTC))
                                 .toString(),
                         micros);
         enter(item, PaperSeries.PAYOUT, TaxTerms.NONE, TaxEntry.Posting.NONE, micros);
@@ -194,8 +212,8 @@ public final class Statements {
 
     /** A principal's commission is its margin, and so on no invoice. */
     private void invoiceCommission(int accountId, String text, long suppliedS, long micros) {
-        if (!grid.taxRules.is(TaxRules.Role.PRINCIPAL)) {
-            TaxTerms terms = grid.taxRules.sale(new BillingRegister(grid.sql()).of(accountId), suppliedS);
+        if (!policy.taxRules().is(TaxRules.Role.PRINCIPAL)) {
+            TaxTerms terms = policy.taxRules().sale(new BillingRegister(transactions.sql()).of(accountId), suppliedS);
             enter(
                     new Item(accountId, text),
                     PaperSeries.COMMISSION,
@@ -207,8 +225,9 @@ public final class Statements {
 
     private void enter(Item item, PaperSeries series, TaxTerms terms, TaxEntry.Posting books, long micros) {
         TaxEntry.Heading heading =
-                new TaxEntry.Heading(item.accountId, series, grid.settings.currency(), 0, terms, books);
-        new TaxLedger(grid.sql()).add(new TaxEntry(heading, item.text, micros), grid.taxRules.date(grid.nowS()));
+                new TaxEntry.Heading(item.accountId, series, policy.settings().currency(), 0, terms, books);
+        new TaxLedger(transactions.sql())
+                .add(new TaxEntry(heading, item.text, micros), policy.taxRules().date(clock.nowS()));
     }
 
     /** Adds a line to the buyer's bill, unless it is empty. */
@@ -218,12 +237,12 @@ public final class Statements {
         if (micros == 0 && unitS == 0) {
             return;
         }
-        long nowS = grid.nowS();
+        long nowS = clock.nowS();
         long fromS = period.toS() == 0 ? nowS : period.fromS();
         long toS = period.toS() == 0 ? nowS : period.toS();
-        List<Object> row = new ArrayList<>(List.of(grid.sql().nextId("charge"), subject.id, subject.accountId));
+        List<Object> row = new ArrayList<>(List.of(transactions.sql().nextId("charge"), subject.id, subject.accountId));
         if (subject instanceof Lease lease) {
-            grid.changed(lease).billedMicros += micros;
+            transactions.changed(lease).billedMicros += micros;
             lease.billedUnitS += unitS;
             budgets.accept(lease, micros);
             row.addAll(List.of(lease.seller, lease.clusterAt(fromS), lease.model, lease.tier.name()));
@@ -238,14 +257,17 @@ public final class Statements {
                 micros,
                 nowS,
                 item.kind() == BillItem.Kind.USAGE ? fromS : nowS));
-        grid.sql().update("INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", row.toArray());
+        transactions
+                .sql()
+                .update("INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", row.toArray());
         Sale sale = item.sale();
         if (sale == null) {
             sale = item(subject, item.kind(), nowS, 0).sale();
             sale.addWithoutSupply(subject.accountId, micros);
         }
         if (sale.taxMicros() != 0) {
-            grid.sql()
+            transactions
+                    .sql()
                     .update("INSERT INTO charge_tax SELECT MAX(id), ?, ? FROM charge", sale.taxMicros(), sale.maxBps());
         }
     }

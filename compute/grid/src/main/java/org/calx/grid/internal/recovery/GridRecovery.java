@@ -79,10 +79,11 @@ public final class GridRecovery implements DealHooks {
         this.instances = instances;
         this.files = files;
         this.unclaimedDesk = unclaimedDesk;
-        lostLeases = new LostLeases(grid);
+        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
         volumes = new Volumes(grid, files);
         lostRentSales = new LostRentSales(grid, grid.runtime, grid.accounts);
-        lostRent = new LostRent(grid, settlement, lostLeases);
+        lostRent =
+                new LostRent(grid, grid.clock, grid.clusters, grid.tenancies, grid.cardCredit, settlement, lostLeases);
     }
 
     /** Registers the kinds of open items, their remedies and their methods. */
@@ -91,7 +92,14 @@ public final class GridRecovery implements DealHooks {
         recovery.offer(api);
         recovery.useDeals(this);
         settlement.journal.outageHours().declare();
-        SelfAudit.declare(grid.runtime, api, new GridAudit(new DealHolds(grid), grid.tables, grid.cardCredit));
+        SelfAudit.declare(
+                grid.runtime,
+                api,
+                new GridAudit(
+                        new DealHolds(
+                                grid, grid.settings, grid.accounts, grid.leases, grid.forwardDeals, grid.cardCredit),
+                        grid.tables,
+                        grid.cardCredit));
         recovery.useTransactions(work -> grid.transact(() -> {
             work.accept(grid.sql());
             return null;

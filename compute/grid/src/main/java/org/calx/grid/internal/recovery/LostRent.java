@@ -7,17 +7,29 @@ import java.util.TreeMap;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.lost.LostLease;
 import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.state.CardCredit;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Tenancies;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Settlement;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Table;
 import org.calx.grid.state.Timeline;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.LostMove;
 
 /** Stores a lost lease again as one that has ended, and settles it as any other, with bill, commission and tax. */
-record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
+record LostRent(
+        Transactions transactions,
+        GridClock clock,
+        Table<Cluster> clusters,
+        Tenancies tenancies,
+        CardCredit cardCredit,
+        Settlement settlement,
+        LostLeases lostLeases) {
     /**
      * Pays the delivered hours from the lease's lost holds, and returns the rest. Its item stays open if that cash cannot be told from other cash.
      *
@@ -31,7 +43,7 @@ record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
         }
         List<LostMove> rent = moves.stream()
                 .filter(move -> move.cash().accountId() == lost.terms.buyer()
-                        || grid.cardCredit.isCardAccount(move.cash().accountId()))
+                        || cardCredit.isCardAccount(move.cash().accountId()))
                 .toList();
         List<LostMove> own = new ArrayList<>(
                 rent.stream().filter(move -> !isPayment(move.cash())).toList());
@@ -41,21 +53,21 @@ record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
                 .sum();
         if (heldMicros < lost.feeMicros
                 || !isOnlyRent(lost, rent)
-                || grid.clusters.find(lost.clusterId).isEmpty()) {
+                || clusters.find(lost.clusterId).isEmpty()) {
             return List.of();
         }
         int payerId = rent.getFirst().cash().accountId();
-        long lastPaymentId = grid.sql().number("SELECT MAX(id) FROM calx_payment");
+        long lastPaymentId = transactions.sql().number("SELECT MAX(id) FROM calx_payment");
         Lease lease = rebuild(lost, delivered);
         settlement.journal.leases().finishHold(lease, payerId, heldMicros);
         if (payerId != lease.accountId) {
-            grid.cardCredit.adoptHold(lease, heldMicros);
+            cardCredit.adoptHold(lease, heldMicros);
         }
         if (lost.feeMicros > 0) {
             settlement.payFee(lease, lost.feeMicros, lease.endS, lease.endS);
         }
-        long nextS = grid.nowS();
-        while (lease.isOpen() && nextS <= grid.nowS()) {
+        long nextS = clock.nowS();
+        while (lease.isOpen() && nextS <= clock.nowS()) {
             nextS = settlement.advance(lease);
         }
         own.addAll(shiftPayees(rent, lastPaymentId));
@@ -83,7 +95,7 @@ record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
         lease.id = lost.id;
         lease.accountId = lost.terms.buyer();
         lease.clusterId = lost.clusterId;
-        lease.seller = grid.cluster(lost.clusterId).accountId;
+        lease.seller = clusters.require(lost.clusterId).accountId;
         lease.model = lost.terms.model();
         lease.units = lost.terms.units();
         lease.tier = lost.terms.tier();
@@ -107,10 +119,10 @@ record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
         placement.completeS = lease.endS;
         placement.usage = delivered;
         lease.placements.add(placement);
-        grid.attach(grid.leases.add(lease));
-        grid.leaseStates.move(lease, LeaseState.RESERVED);
-        grid.leaseStates.move(lease, LeaseState.ENDED);
-        grid.note(lease, "rebuilt from the log and its provider's reports, after the venue lost data");
+        tenancies.bookings().attach(tenancies.leases().add(lease));
+        tenancies.states().move(lease, LeaseState.RESERVED);
+        tenancies.states().move(lease, LeaseState.ENDED);
+        tenancies.states().note(lease, "rebuilt from the log and its provider's reports, after the venue lost data");
         return lease;
     }
 
@@ -125,7 +137,8 @@ record LostRent(Grid grid, Settlement settlement, LostLeases lostLeases) {
                 .map(LostMove::cash)
                 .filter(LostRent::isPayment)
                 .forEach(paid -> excessMicros.merge(paid.toAccountId(), paid.micros(), Long::sum));
-        grid.sql()
+        transactions
+                .sql()
                 .query(
                         "SELECT to_account, micros FROM calx_payment WHERE id > ? AND step = 'PAY' AND account = ? AND to_account <> account",
                         row -> Map.entry(row.getInt(1), row.getLong(2)),

@@ -29,6 +29,7 @@ import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.internal.serve.Services;
 import org.calx.grid.internal.storage.SavedFolders;
 import org.calx.grid.internal.views.LeaseViews;
+import org.calx.grid.internal.views.WholePrices;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Folders;
 import org.calx.grid.job.IdleLeases;
@@ -201,7 +202,7 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
                 new Departure(grid, grid.customers, grid.clusters, grid.leases, grid.forwardDeals, grid.allWorkloads);
         monthUsage = new MonthUsage(grid, grid.clock, grid.settings, grid.leases, grid.conversions);
         overview = new Overview(grid, monthUsage);
-        dealHolds = new DealHolds(grid);
+        dealHolds = new DealHolds(grid, grid.settings, grid.accounts, grid.leases, grid.forwardDeals, grid.cardCredit);
         leaseViews = new LeaseViews(grid.clock, grid.clusters, leases, carbon);
     }
 
@@ -329,6 +330,11 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
     /** What a lease's buyer and seller see. */
     public LeaseView view(Lease lease) {
         return leaseViews.of(lease);
+    }
+
+    /** Returns whole prices as this account would pay them. */
+    public WholePrices pricesFor(int buyerId) {
+        return new WholePrices(grid, grid.clock, grid.policy, grid.clusters, buyerId);
     }
 
     /** A page of leases. */

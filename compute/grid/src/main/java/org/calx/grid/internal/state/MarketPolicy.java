@@ -1,10 +1,13 @@
 package org.calx.grid.internal.state;
 
 import java.util.List;
+import java.util.Optional;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Needing;
+import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Settings;
+import org.calx.service.Vat;
 import org.calx.service.internal.tax.TaxRules;
 
 /** A read-only view of what the operator has configured. The values are public fields of {@link Grid}, and are set after its construction. */
@@ -21,6 +24,11 @@ public final class MarketPolicy {
         return grid.settings;
     }
 
+    /** Returns the tax that prices include. */
+    public Optional<Vat> vat() {
+        return grid.vat;
+    }
+
     /** Returns who pays which rate of tax. */
     public TaxRules taxRules() {
         return grid.taxRules;
@@ -34,6 +42,12 @@ public final class MarketPolicy {
     /** Returns whether new leases bind their providers. */
     public boolean hasFirmLeases() {
         return grid.hasFirmLeases;
+    }
+
+    /** Returns from when the hours of a job that is booked now cost the release fee; {@link Long#MAX_VALUE} for never. */
+    public long jobCommitsFromS(long nowS, long startS) {
+        long fromS = startS > nowS + Tenancy.NOTICE_S ? startS : nowS + Tenancy.FIXED_PRICE_S;
+        return hasFirmLeases() ? fromS : Long.MAX_VALUE;
     }
 
     /** Returns the default price of a disk, for a GB and a month. */

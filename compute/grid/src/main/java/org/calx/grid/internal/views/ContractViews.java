@@ -16,18 +16,28 @@ import org.calx.grid.internal.api.ContractApi.TenderView;
 import org.calx.grid.internal.contracts.Confirmation;
 import org.calx.grid.internal.contracts.ConfirmationWording;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.IndexRent;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Tender;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.market.FirmContracts;
 import org.calx.grid.market.Tenders;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Table;
 
 /** What the parties see of tenders and firm contracts. */
-public record ContractViews(Grid grid, Tenders tenders) {
+public record ContractViews(
+        Transactions transactions,
+        GridClock clock,
+        MarketPolicy policy,
+        Table<Cluster> clusters,
+        ContractValues contractValues,
+        Tenders tenders) {
     /** Returns a tender with the answers that an account may see. */
     public TenderView view(Tender tender, int accountId) {
         boolean isOwn = tender.accountId == accountId;
@@ -49,8 +59,8 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     private TenderAnswer answer(int viewerId, long id, FirmContract draft) {
-        ContractValue value = grid.contractValues.of(draft);
-        Cluster cluster = grid.cluster(draft.clusterId);
+        ContractValue value = contractValues.of(draft);
+        Cluster cluster = clusters.require(draft.clusterId);
         return new TenderAnswer(
                 id,
                 cluster.name,
@@ -63,7 +73,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
                 confirmation(draft, value, TermsLanguage.EN),
                 Optional.of(viewerId)
                         .filter(viewer -> viewer == draft.accountId)
-                        .map(buyer -> new WholePrices(grid, buyer)
+                        .map(buyer -> new WholePrices(transactions, clock, policy, clusters, buyer)
                                 .of(new Purchase(
                                         PurchaseKind.CONTRACT,
                                         Amounts.decimal(value.totalMicros()),
@@ -74,8 +84,8 @@ public record ContractViews(Grid grid, Tenders tenders) {
 
     /** Returns a contract as an account sees it, valued on today's curve. */
     public FirmContractView view(FirmContract contract, int accountId) {
-        ContractValue value = grid.contractValues.of(contract);
-        Cluster cluster = grid.cluster(contract.clusterId);
+        ContractValue value = contractValues.of(contract);
+        Cluster cluster = clusters.require(contract.clusterId);
         return new FirmContractView(
                 contract.id,
                 contract.state,
@@ -110,7 +120,7 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     private Optional<List<RentAdjustment>> adjustments(FirmContract contract) {
-        IndexRent rent = new IndexRent(grid.curves, contract);
+        IndexRent rent = new IndexRent(contractValues.curves(), contract);
         return Optional.of(rent.prepaid()
                         .map(period -> new RentAdjustment(
                                 period.startS,
@@ -146,15 +156,15 @@ public record ContractViews(Grid grid, Tenders tenders) {
     }
 
     public String confirmation(FirmContract contract, TermsLanguage language) {
-        return confirmation(contract, grid.contractValues.of(contract), language);
+        return confirmation(contract, contractValues.of(contract), language);
     }
 
     private String confirmation(FirmContract contract, ContractValue value, TermsLanguage language) {
         return new Confirmation(
-                        grid,
-                        grid.settings,
-                        grid.clusters,
-                        grid.commission,
+                        transactions,
+                        policy.settings(),
+                        clusters,
+                        policy.commission(),
                         contract,
                         value,
                         ConfirmationWording.of(language))

@@ -17,9 +17,12 @@ import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.api.internal.WholePrice.PurchaseKind;
 import org.calx.grid.api.internal.WholePrice.Taxation;
 import org.calx.grid.internal.money.DealRates;
-import org.calx.grid.market.Leases;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.MarketPolicy;
+import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Table;
 import org.calx.model.Currency;
 import org.calx.service.internal.tax.Gross;
 import org.calx.service.internal.tax.TaxRate;
@@ -27,14 +30,15 @@ import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.internal.tax.TaxTerms;
 
 /** The one place that says what a purchase costs a buyer in all. It changes nothing, and needs a transaction if the venue has a tax role. */
-public record WholePrices(Grid grid, int buyer) {
+public record WholePrices(
+        Transactions transactions, GridClock clock, MarketPolicy policy, Table<Cluster> clusters, int buyer) {
     private static final long DAY_S = Duration.ofDays(1).toSeconds();
 
     /** Returns what a purchase costs its buyer in all. */
     public WholePrice of(Purchase purchase) {
         Long taxBps = taxBps(purchase);
         long micros = micros(purchase.total());
-        long feeMicros = micros * grid.settings.releaseFeePercent() / 100;
+        long feeMicros = micros * policy.settings().releaseFeePercent() / 100;
         return switch (purchase.kind()) {
             case HOURLY -> price(purchase, taxBps, 0, 0);
             case DISK -> price(purchase, taxBps, micros, 0);
@@ -45,7 +49,11 @@ public record WholePrices(Grid grid, int buyer) {
                         purchase,
                         taxBps,
                         0,
-                        part(purchase, feeMicros, Leases.jobCommitsFromS(grid, startS(purchase)), Long.MAX_VALUE));
+                        part(
+                                purchase,
+                                feeMicros,
+                                policy.jobCommitsFromS(clock.nowS(), startS(purchase)),
+                                Long.MAX_VALUE));
         };
     }
 
@@ -71,21 +79,25 @@ public record WholePrices(Grid grid, int buyer) {
                 .multiply(BigDecimal.valueOf(Math.ceilDiv(runS, DAY_S) + quote.keepDays()))
                 .max(quote.allowance().subtract(quote.budget()));
         Purchase purchase = new Purchase(
-                PurchaseKind.HOURLY, quote.budget().add(storage), Optional.of(quote.provider()), 0, grid.nowS() + runS);
+                PurchaseKind.HOURLY,
+                quote.budget().add(storage),
+                Optional.of(quote.provider()),
+                0,
+                clock.nowS() + runS);
         return quoted.with(price(purchase, taxBps(purchase), micros(storage), 0));
     }
 
     /** A workload that renews keeps the rate of its start. */
     private long taxBps(Purchase purchase) {
         long toS = purchase.kind() == PurchaseKind.HOURLY ? startS(purchase) + 1 : endS(purchase);
-        return DealRates.of(grid)
+        return new DealRates(transactions, policy.taxRules(), clock.nowS())
                 .agreed(providerId(purchase).orElse(0), buyer, startS(purchase), toS)
                 .bps();
     }
 
     private Optional<Integer> providerId(Purchase purchase) {
         return purchase.provider()
-                .flatMap(name -> grid.clusters.open().stream()
+                .flatMap(name -> clusters.open().stream()
                         .filter(cluster -> cluster.name.equals(name))
                         .findFirst())
                 .map(cluster -> cluster.accountId);
@@ -101,7 +113,7 @@ public record WholePrices(Grid grid, int buyer) {
     }
 
     private WholePrice price(Purchase purchase, Long taxBps, long quotedStorageMicros, long quotedFeeMicros) {
-        TaxRules rules = grid.taxRules;
+        TaxRules rules = policy.taxRules();
         Optional<Integer> providerId = providerId(purchase);
         long quotedMicros = micros(purchase.total());
         long micros = quotedMicros;
@@ -110,7 +122,8 @@ public record WholePrices(Grid grid, int buyer) {
         for (long atS = startS(purchase); atS < endS(purchase); atS = rules.nextChangeS(atS)) {
             TaxTerms terms = providerId.equals(Optional.of(buyer))
                     ? rules.noSupply(atS)
-                    : DealRates.of(grid).rent(providerId.orElse(0), buyer, atS);
+                    : new DealRates(transactions, policy.taxRules(), clock.nowS())
+                            .rent(providerId.orElse(0), buyer, atS);
             long partMicros = part(purchase, quotedMicros, atS, rules.nextChangeS(atS));
             Gross charge = new Gross(chargeMicros(purchase, taxBps, terms, partMicros));
             micros += charge.micros() - partMicros;
@@ -141,7 +154,7 @@ public record WholePrices(Grid grid, int buyer) {
                         : "")
                 + "\n" + describe(leaving, feeMicros);
         return new WholePrice(
-                grid.settings.currency().name(),
+                policy.settings().currency().name(),
                 Amounts.decimal(micros),
                 Amounts.decimal(storageMicros),
                 Amounts.decimal(micros - taxMicros),
@@ -179,7 +192,8 @@ public record WholePrices(Grid grid, int buyer) {
     }
 
     private String money(long micros) {
-        return Amounts.decimal(micros).setScale(2, RoundingMode.HALF_UP) + " " + grid.settings.currency();
+        return Amounts.decimal(micros).setScale(2, RoundingMode.HALF_UP) + " "
+                + policy.settings().currency();
     }
 
     /** The share of an amount that falls into an interval, if it is spread evenly over the purchase. */
@@ -192,7 +206,7 @@ public record WholePrices(Grid grid, int buyer) {
     }
 
     private long startS(Purchase purchase) {
-        return purchase.startS() == 0 ? grid.nowS() : Math.min(purchase.startS(), Long.MAX_VALUE - 1);
+        return purchase.startS() == 0 ? clock.nowS() : Math.min(purchase.startS(), Long.MAX_VALUE - 1);
     }
 
     private long endS(Purchase purchase) {
