@@ -27,6 +27,7 @@ import org.calx.grid.internal.recovery.UnclaimedDesk;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.serve.Endpoints;
 import org.calx.grid.internal.serve.Services;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.storage.SavedFolders;
 import org.calx.grid.internal.views.LeaseViews;
 import org.calx.grid.internal.views.WholePrices;
@@ -186,15 +187,7 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
         renewals = new Renewals(grid, leases, pricing);
         services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
-        savedFolders = new SavedFolders(
-                grid,
-                grid.clock,
-                grid.runtime,
-                grid.parties,
-                grid.clusters,
-                grid.leases,
-                grid.jobs,
-                () -> grid.diskFiles);
+        savedFolders = DiskParts.savedFolders(grid);
         instances = new Instances(grid, rentals, renewals, jobs, secrets);
         instanceWatch = new InstanceWatch(grid, instances, rentals);
         routeHolds();

@@ -2,7 +2,7 @@ package org.calx.grid.internal.storage;
 
 import org.calx.grid.state.Grid;
 
-/** Builds the parts of disk storage for the released classes, whose constructors cannot take them. */
+/** Builds the parts of disk storage. Several released classes need them, and their constructors cannot take them. */
 public final class DiskParts {
     private DiskParts() {}
 
@@ -16,6 +16,19 @@ public final class DiskParts {
     public static DiskGrace grace(Grid grid) {
         return new DiskGrace(
                 grid, grid.clock, grid.customers, grid.nodes, grid.leaseStates, grid.instances, copies(grid));
+    }
+
+    /** Returns the part that keeps the working folders of jobs. */
+    public static SavedFolders savedFolders(Grid grid) {
+        return new SavedFolders(
+                grid,
+                grid.clock,
+                grid.runtime,
+                grid.parties,
+                grid.clusters,
+                grid.leases,
+                grid.jobs,
+                () -> grid.diskFiles);
     }
 
     /** Returns the part that decides which of a disk's hours are paid. */
