@@ -56,6 +56,7 @@ final class Cluster {
         engine = new SimulatedEngine(world, name, nodes, folder.resolve("inboxes"));
         String token =
                 turn.call("private/grid.create_join_token", "").get("token").asString();
+        // It joins as a real cluster, because no index counts the rentals of a simulated one.
         Enrolment.Join join = new Enrolment.Join(
                 token,
                 secret,
@@ -64,7 +65,7 @@ final class Cluster {
                 REGION,
                 "simulated",
                 "infiniband",
-                true);
+                false);
         joined = owner.api().call("public/grid.agent_join", join, Enrolment.Joined.class);
         agent = new AgentProcess(world, this);
     }

@@ -59,6 +59,11 @@ public final class MachinesArea implements Area {
         return scene.checks();
     }
 
+    /** Returns the machines, once this area is open. */
+    public Machines machines() {
+        return new Machines(scene);
+    }
+
     /** Contracts, converted leases and resold hours cannot be ended, and run on. */
     @Override
     public void windDown(World world) {

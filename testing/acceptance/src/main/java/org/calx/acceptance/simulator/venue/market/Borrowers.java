@@ -11,6 +11,7 @@ import static org.calx.acceptance.simulator.venue.market.Fields.text;
 import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +30,7 @@ record Borrowers(Board board, Finance finance) {
 
     private static final double RISE = 1.04;
     private static final int HEDGE_LOTS = 64;
+    private static final Duration BETWEEN_DRAWS = Duration.ofMinutes(30);
 
     /** About the margin of a future, and well below its stress. */
     private static final double MARGIN_SHARE = 0.1;
@@ -57,6 +59,7 @@ record Borrowers(Board board, Finance finance) {
                                 "create_pool",
                                 "pledge_lease")
                         .basic(),
+                Finance.action("loan.stages", 0.08, turn -> asOwner(turn, (borrower, _) -> drawInStages(borrower))),
                 Finance.action("loan.hedge", 0.12, this::hedgeOnCredit),
                 Finance.action("loan.default", 0.08, this::walkAway),
                 Finance.action(
@@ -151,6 +154,21 @@ record Borrowers(Board board, Finance finance) {
                 WITH_AMOUNT,
                 loan.get("id"),
                 borrower.chance(0.7) ? commitment : part(borrower, commitment));
+    }
+
+    /** Draws a loan in two parts, between which a store may be copied. Its lender then pools it. */
+    private void drawInStages(Turn borrower) {
+        borrower.other().map(borrower::as).ifPresent(lender -> {
+            JsonNode loan = request(borrower, 1, BigDecimal.ZERO, covenant("ltv", 1, 1, "trap_cash"));
+            BigDecimal commitment = decimal(loan, "terms/commitment");
+            BigDecimal first = part(borrower, commitment);
+            finance.act(lender, "fund_loan", loan);
+            pay(borrower, "draw", loan, first);
+            borrower.world().later(BETWEEN_DRAWS, "drawing the rest", () -> {
+                pay(borrower, "draw", loan, commitment.subtract(first));
+                pool(lender);
+            });
+        });
     }
 
     /** The lender guarantees the stress, and the borrower sells futures until its margin takes all cash. A dearer trade then draws on the hedge line. */

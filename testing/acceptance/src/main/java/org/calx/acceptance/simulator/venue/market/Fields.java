@@ -7,12 +7,13 @@ import java.util.stream.StreamSupport;
 import tools.jackson.databind.JsonNode;
 
 /** Reads the API's answers. A path is like {@code terms/rate}, and a number that is absent is an error. */
-final class Fields {
+public final class Fields {
     private static final int MICRO_DIGITS = 6;
 
     private Fields() {}
 
-    static BigDecimal decimal(JsonNode node, String path) {
+    /** Returns a number exactly. */
+    public static BigDecimal decimal(JsonNode node, String path) {
         return at(node, path).decimalValue();
     }
 
@@ -22,17 +23,19 @@ final class Fields {
     }
 
     /** Returns an amount in millionths, to the nearest one. */
-    static long micros(JsonNode node, String path) {
+    public static long micros(JsonNode node, String path) {
         return micros(decimal(node, path));
     }
 
-    static long micros(BigDecimal amount) {
+    /** Returns an amount in millionths, to the nearest one. */
+    public static long micros(BigDecimal amount) {
         return amount.setScale(MICRO_DIGITS, RoundingMode.HALF_UP)
                 .unscaledValue()
                 .longValueExact();
     }
 
-    static BigDecimal money(long micros) {
+    /** Returns the amount of so many millionths. */
+    public static BigDecimal money(long micros) {
         return BigDecimal.valueOf(micros, MICRO_DIGITS);
     }
 
@@ -41,7 +44,7 @@ final class Fields {
     }
 
     /** Empty if it is absent. */
-    static String text(JsonNode node, String path) {
+    public static String text(JsonNode node, String path) {
         return at(node, path).asString("");
     }
 
@@ -50,7 +53,7 @@ final class Fields {
     }
 
     /** Whether a field has one of these values. */
-    static boolean is(JsonNode node, String path, Object... values) {
+    public static boolean is(JsonNode node, String path, Object... values) {
         String actual = text(node, path);
         for (Object value : values) {
             if (actual.equals(String.valueOf(value))) {
@@ -61,13 +64,14 @@ final class Fields {
     }
 
     /** The elements whose field has one of these values. */
-    static List<JsonNode> rows(Iterable<JsonNode> all, String path, Object... values) {
+    public static List<JsonNode> rows(Iterable<JsonNode> all, String path, Object... values) {
         return StreamSupport.stream(all.spliterator(), false)
                 .filter(row -> is(row, path, values))
                 .toList();
     }
 
-    static BigDecimal sum(Iterable<JsonNode> all, String path) {
+    /** Returns the sum of a field over all elements. */
+    public static BigDecimal sum(Iterable<JsonNode> all, String path) {
         BigDecimal total = BigDecimal.ZERO;
         for (JsonNode row : all) {
             total = total.add(decimal(row, path));

@@ -15,7 +15,7 @@ import org.calx.acceptance.simulator.venue.story.Turn;
 import tools.jackson.databind.JsonNode;
 
 /** Customers' calls of the finance service. */
-final class Finance {
+public final class Finance {
     private static final String PREFIX = "private/finance.";
     private static final BigDecimal ALLOWANCE = BigDecimal.valueOf(50_000_000);
 
@@ -31,12 +31,18 @@ final class Finance {
                 Stream.of(methods).map(PREFIX::concat).toArray(String[]::new));
     }
 
-    static JsonNode read(Customer customer, String method) {
+    /** Registers the customer's machines, and returns its titles to a model. */
+    public static List<JsonNode> titles(Customer customer, String model) {
+        return Borrowers.titles(customer, model);
+    }
+
+    /** Returns the result of a query without parameters. */
+    public static JsonNode read(Customer customer, String method) {
         return customer.api().read(PREFIX + method, "");
     }
 
     /** Grants an allowance if there is none, sends a command and lets its cash move. Some commands are sent twice. */
-    JsonNode command(Turn turn, String method, String fields, Object... values) {
+    public JsonNode command(Turn turn, String method, String fields, Object... values) {
 
         if (number(read(turn.customer(), "get_account"), "allowance") < ALLOWANCE.doubleValue() / 2) {
             turn.customer().allow("finance", ALLOWANCE);
@@ -51,7 +57,7 @@ final class Finance {
     }
 
     /** A command that names only its deal. */
-    JsonNode act(Turn turn, String method, JsonNode deal) {
+    public JsonNode act(Turn turn, String method, JsonNode deal) {
         return command(turn, method, "'id': %s", deal.get("id"));
     }
 

@@ -75,15 +75,7 @@ public final class TaxArea implements Area {
     @Override
     public List<Action> actions() {
         return List.of(
-                Action.of(
-                        "tax.details",
-                        0.5,
-                        turn -> turn.call(
-                                "private/grid.set_billing_details",
-                                "'name': 'Firm %s', 'address': 'Main Street', %s",
-                                turn.customer().accountId(),
-                                turn.pick(STATUSES)),
-                        "private/grid.set_billing_details"),
+                Action.of("tax.details", 0.5, TaxArea::setDetails, "private/grid.set_billing_details"),
                 Action.of(
                         "tax.papers",
                         0.2,
@@ -106,6 +98,15 @@ public final class TaxArea implements Area {
                                 turn.world().today());
             }
         }
+    }
+
+    /** Has a customer state any country, as a business or as a consumer. */
+    public static void setDetails(Turn turn) {
+        turn.call(
+                "private/grid.set_billing_details",
+                "'name': 'Firm %s', 'address': 'Main Street', %s",
+                turn.customer().accountId(),
+                turn.pick(STATUSES));
     }
 
     private static void issue(Turn turn) {

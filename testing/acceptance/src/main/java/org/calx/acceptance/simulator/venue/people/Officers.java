@@ -15,7 +15,7 @@ import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
 
 /** Two compliance officers, and what customers bring to them. They end every case and dispute on the next day. */
-final class Officers {
+public final class Officers {
     private static final List<String> DISPUTE_STATES = List.of("opened", "answered", "decided", "closed");
 
     private final World world;
@@ -29,13 +29,18 @@ final class Officers {
     }
 
     void apply(Turn turn) {
+        apply(turn, turn.chance(0.8) ? "approved" : "needs_information");
+    }
+
+    /** Has a customer apply, and an officer give the application a state such as {@code approved}. */
+    public static void apply(Turn turn, String state) {
         Customer customer = turn.customer();
         turn.call(
                 "private/supervision.submit_application", """
                 'application': {'name': '%s Simulated', 'company': false, 'country': 'DE', 'birth_date': '1980-01-01',
                 'identifier': 'P%d', 'owners': [], 'bank_accounts': ['%s'], 'risk_disclosure_accepted': true,
                 'experience_years': 5, 'can_bear_losses': true}""", customer, customer.accountId(), customer.bankAccount());
-        review(turn, turn.chance(0.8) ? "approved" : "needs_information");
+        review(turn, state);
     }
 
     /** Reports need an approved application, so a leaver's data is not erased while theirs is open. */
@@ -46,19 +51,21 @@ final class Officers {
         }
     }
 
-    private void review(Turn turn, String state) {
+    private static void review(Turn turn, String state) {
         turn.call(
                 "private/supervision.add_document",
                 "'kind': 'identity', 'content': '%s'",
                 Base64.getEncoder().encodeToString("%PDF-1.4 simulated".getBytes(StandardCharsets.UTF_8)));
         JsonNode revision =
                 turn.call("private/supervision.complete_application", "").get("revision");
-        first.call(
-                "private/supervision.decide_application",
-                "'account_id': %d, 'revision': %s, 'state': '%s', 'reason': 'reviewed'",
-                turn.customer().accountId(),
-                revision,
-                state);
+        turn.world()
+                .staff()
+                .call(
+                        "private/supervision.decide_application",
+                        "'account_id': %d, 'revision': %s, 'state': '%s', 'reason': 'reviewed'",
+                        turn.customer().accountId(),
+                        revision,
+                        state);
     }
 
     void dispute(Turn turn) {

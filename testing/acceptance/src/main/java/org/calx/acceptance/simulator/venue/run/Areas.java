@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.calx.acceptance.simulator.venue.fairness.FairnessArea;
 import org.calx.acceptance.simulator.venue.faults.FaultsArea;
 import org.calx.acceptance.simulator.venue.machines.MachinesArea;
 import org.calx.acceptance.simulator.venue.market.MarketArea;
@@ -21,10 +22,12 @@ public final class Areas {
 
     /** New instances for one run. The market comes before those that need its prices, and people leave last. */
     static List<Area> create() {
+        MachinesArea machines = new MachinesArea();
         return List.of(
                 new MarketArea(),
-                new MachinesArea(),
+                machines,
                 new MoneyArea(),
+                new FairnessArea(machines::machines),
                 new FaultsArea(),
                 new PeopleArea(),
                 new TaxArea());

@@ -5,9 +5,12 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.calx.acceptance.simulator.venue.story.Action;
 import org.calx.acceptance.simulator.venue.story.Setup;
@@ -17,7 +20,7 @@ import org.calx.acceptance.simulator.venue.story.Trait;
  * Which actions a story may have, and how many steps.
  *
  * @param only prefixes of actions' names, all of which take part; if it is empty, the seed draws the actions. One that is named in full
- *     happens at least once
+ *     happens at least once. {@code NAME@ROUND} is one step in that round, counted from 0
  * @param without prefixes of actions that take no part
  * @param pace multiplies the number of steps
  */
@@ -59,7 +62,39 @@ record Mix(List<String> only, List<String> without, boolean hasFaults, double pa
                 steps.add(new Step(time, action.name(), fitting[random.nextInt(fitting.length)], random.nextLong()));
             }
         }
-        steps.sort(Comparator.comparing(Step::time).thenComparing(Step::seed));
+        steps.sort(Comparator.comparing(Step::seed));
+        steps.addAll(0, scripted(setup, actions, rounds));
+        steps.sort(Comparator.comparing(Step::time));
+        return steps;
+    }
+
+    /** Returns whether an element of {@link #only} scripts a step of an action. */
+    static boolean scripts(String element, String action) {
+        return element.matches(Pattern.quote(action) + "@\\d{1,4}");
+    }
+
+    /** Returns the scripted steps in their given order. The first customer who fits takes each. */
+    private List<Step> scripted(Setup setup, List<Action> actions, List<String> rounds) {
+        List<Step> steps = new ArrayList<>();
+        Map<String, RandomGenerator> generators = new HashMap<>();
+        List<Set<Trait>> cast = setup.cast();
+        for (String element : only) {
+            for (Action action : actions) {
+                if (scripts(element, action.name())) {
+                    int round = Integer.parseInt(element.substring(action.name().length() + 1));
+                    Instant time = setup.firstDate()
+                            .plusDays(round / rounds.size())
+                            .atTime(LocalTime.parse(rounds.get(round % rounds.size())))
+                            .toInstant(ZoneOffset.UTC);
+                    long seed =
+                            generators.computeIfAbsent(element, setup::random).nextLong();
+                    cast.stream()
+                            .filter(traits -> traits.containsAll(action.traits()))
+                            .findFirst()
+                            .ifPresent(traits -> steps.add(new Step(time, action.name(), cast.indexOf(traits), seed)));
+                }
+            }
+        }
         return steps;
     }
 

@@ -82,7 +82,8 @@ public final class SimulateVenue implements Callable<Integer> {
             names = "--only",
             paramLabel = "PREFIX",
             split = ",",
-            description = "Take exactly the actions whose names start like this.")
+            description =
+                    "Take exactly the actions whose names start like this. NAME@ROUND is one step; a day has four rounds.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--without", paramLabel = "PREFIX", split = ",", description = "Omit these actions.")
@@ -350,7 +351,7 @@ public final class SimulateVenue implements Callable<Integer> {
                 Areas.actions(Areas.create()).stream().map(Action::name).toList();
         Stream.concat(only.stream(), without.stream())
                 .forEach(prefix -> require(
-                        names.stream().anyMatch(name -> name.startsWith(prefix)),
+                        names.stream().anyMatch(name -> name.startsWith(prefix) || Mix.scripts(prefix, name)),
                         "no action starts with " + prefix + "; there are " + names));
     }
 

@@ -56,7 +56,7 @@ final class StoryRun {
         rounds = story.steps().stream().collect(Collectors.groupingBy(Step::time, TreeMap::new, Collectors.toList()));
     }
 
-    /** Plays until the end, or until the time after a round or an evening passes a test. Returns the venue's digest. */
+    /** Plays until the end, or until the time after a step or an evening passes a test. Returns the venue's digest. */
     static String play(Story story, Journal journal, Predicate<Instant> stops) {
         Path scratch;
         try {
@@ -120,7 +120,9 @@ final class StoryRun {
         Instant end = world.setup().endOfDay(day);
         while (!rounds.isEmpty() && rounds.firstKey().isBefore(end)) {
             world.advanceTo(rounds.firstKey());
-            rounds.pollFirstEntry().getValue().forEach(this::take);
+            rounds.pollFirstEntry().getValue().stream()
+                    .takeWhile(_ -> !stops.test(world.now()))
+                    .forEach(this::take);
             if (world.incidents().isHealthy()) {
                 check(Check::afterRound);
             }

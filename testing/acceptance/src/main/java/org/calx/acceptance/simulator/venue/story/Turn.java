@@ -9,8 +9,22 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** One step as its action sees it. All its choices come from {@code random}, which no other step uses. */
-public record Turn(World world, Customer customer, RandomGenerator random) {
+/**
+ * One step as its action sees it. All its choices come from {@code random}, which no other step uses.
+ *
+ * @param isAmongRelated whether only related customers take the other side
+ */
+public record Turn(World world, Customer customer, RandomGenerator random, boolean isAmongRelated) {
+    /** Creates a step in which any customer may take the other side. */
+    public Turn(World world, Customer customer, RandomGenerator random) {
+        this(world, customer, random, false);
+    }
+
+    /** Returns this step with only related customers on the other side. */
+    public Turn amongRelated() {
+        return new Turn(world, customer, random, true);
+    }
+
     /** See {@link Caller#call(String, String, Object...)}. */
     public JsonNode call(String method, String fields, Object... values) {
         return customer.api().call(method, fields, values);
@@ -46,13 +60,14 @@ public record Turn(World world, Customer customer, RandomGenerator random) {
         return any(world.customers().stream()
                 .filter(other -> other != customer
                         && other.isPresent()
+                        && (!isAmongRelated || other.is(Trait.RELATED))
                         && Stream.of(traits).allMatch(other::is))
                 .toList());
     }
 
     /** The same step, continued by another customer. */
     public Turn as(Customer other) {
-        return new Turn(world, other, random);
+        return new Turn(world, other, random, isAmongRelated);
     }
 
     /** Whole cents between two positive bounds, uniform in the logarithm. */

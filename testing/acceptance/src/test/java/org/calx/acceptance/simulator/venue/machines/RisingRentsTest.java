@@ -15,7 +15,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Journal;
 import org.calx.acceptance.simulator.venue.story.Setup;
@@ -33,7 +32,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A venue of {@code calx init} with simulated prices and machines. Six clouds list 2.50 throughout, and a seventh keeps raising its price
@@ -254,15 +252,7 @@ class RisingRentsTest {
     private Customer hedge(int renterCount, String setting) {
         open(setting);
         clusters = new Clusters(world);
-        world.watch(List.of(clusters, new Check() {
-            @Override
-            public void beforeCall(String method, JsonNode params) {
-                // The stand-ins join as real clusters, because simulated machines reach no real fixing.
-                if ("public/grid.agent_join".equals(method)) {
-                    ((ObjectNode) params).put("simulated", false);
-                }
-            }
-        }));
+        world.watch(List.of(clusters));
         IntStream.range(0, 4)
                 .forEach(each -> clusters.join(
                         new Turn(

@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.run;
 
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,11 @@ public final class FaultSwitch {
         return wrong != amount && acts(fault) ? wrong : amount;
     }
 
+    /** Returns the right value, or the wrong one while this fault is on. */
+    public static <T> T replace(String fault, T right, T wrong) {
+        return !Objects.equals(right, wrong) && acts(fault) ? wrong : right;
+    }
+
     /** Returns a document, and marks it as changed unless this fault is on. */
     public static <T> T mark(String fault, T document, UnaryOperator<T> changed) {
         return acts(fault) ? document : changed.apply(document);
@@ -29,13 +35,13 @@ public final class FaultSwitch {
     }
 
     /** Switches one fault on for the next story, or none for an empty name. */
-    static void select(String fault) {
+    public static void select(String fault) {
         active = fault;
         REACHED.clear();
     }
 
     /** Returns the faults that have acted in this story, or would have if they were on. */
-    static Set<String> reached() {
+    public static Set<String> reached() {
         return new TreeSet<>(REACHED);
     }
 }

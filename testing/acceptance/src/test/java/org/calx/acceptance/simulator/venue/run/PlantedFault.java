@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.calx.testkit.process.Launcher;
 
 /** One line of {@code testing/planted-faults.tsv}. */
-record PlantedFault(String name, String module, String className, String code, int percent) {
+record PlantedFault(String name, String module, String className, String code, String change) {
     private static final String MARKING = "changed(";
 
     static List<PlantedFault> all() throws IOException {
         return Files.readAllLines(Launcher.root().resolve("testing/planted-faults.tsv")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.split("\t"))
-                .map(cells -> new PlantedFault(cells[0], cells[1], cells[2], cells[3], Integer.parseInt(cells[4])))
+                .map(cells -> new PlantedFault(cells[0], cells[1], cells[2], cells[3], cells[4]))
                 .toList();
     }
 
@@ -41,7 +41,8 @@ record PlantedFault(String name, String module, String className, String code, i
         MatchResult found = pattern().matcher(source).results().findFirst().orElseThrow();
         String call = code.contains(MARKING)
                 ? found.group(1).replaceFirst("(?s)(.*)\\.changed\\((.*)\\)", "mark(\"" + name + "\", $2, $1::changed)")
-                : "scale(\"%s\", %s, %d)".formatted(name, found.group(1), percent);
+                : "%s(\"%s\", %s, %s)"
+                        .formatted(change.matches("\\d+") ? "scale" : "replace", name, found.group(1), change);
         return source.substring(0, found.start(1)) + FaultSwitch.class.getName() + "." + call
                 + source.substring(found.end(1));
     }
