@@ -22,6 +22,7 @@ import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import tools.jackson.databind.JsonNode;
@@ -105,11 +106,13 @@ final class CollateralCheck implements Check {
         long micros = 0;
         for (Lease lease : store.leases
                 .all()
-                .filter(each -> each.isLive() && each.origin != Lease.Origin.DISK)
+                .filter(each -> each.isLive() && each.tier != Tier.SPOT && each.origin != Lease.Origin.DISK)
                 .toList()) {
             for (Placement booking : lease.placements) {
                 long bookedS = Math.min(booking.toS, nowS + lifeS) - Math.max(booking.fromS, nowS);
-                if (bookedS > 0 && store.nodes.get(booking.nodeId).spec.uuids().contains(text(title, "uuids/0"))) {
+                if (bookedS > 0
+                        && store.nodes.get(booking.nodeId).spec.uuids().stream()
+                                .anyMatch(text(title, "uuids/0")::equalsIgnoreCase)) {
                     long priceMicros = Objects.requireNonNullElse(booking.costMicros, lease.priceMicros());
                     micros += Hours.costMicros(Math.max(0, maxPriceMicros() - priceMicros), booking.units * bookedS);
                 }

@@ -15,8 +15,8 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.machines.Machines;
-import org.calx.acceptance.simulator.venue.market.Fields;
 import org.calx.acceptance.simulator.venue.rent.Hours;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
@@ -59,12 +59,11 @@ final class NetPriceCheck implements Check {
     }
 
     private void onRented(JsonNode quote, JsonNode lease) {
-        JsonNode whole = quote.get("whole_price");
-        if (whole.get("tax_percents").size() == 1 && Fields.is(lease, "provider", text(quote, "provider"))) {
-            BigDecimal net = decimal(lease, "price")
-                    .multiply(decimal(whole, "net"))
-                    .divide(decimal(whole, "total"), MathContext.DECIMAL64);
-            prices.put(lease.get("lease_id").asLong(), new Price(micros(lease, "price"), micros(net)));
+        if (Stream.of("provider", "price").allMatch(field -> lease.get(field).equals(quote.get(field)))) {
+            BigDecimal net = decimal(quote, "price")
+                    .multiply(decimal(quote, "whole_price/net"))
+                    .divide(decimal(quote, "total"), MathContext.DECIMAL64);
+            prices.putIfAbsent(lease.get("lease_id").asLong(), new Price(micros(lease, "price"), micros(net)));
         }
     }
 

@@ -81,6 +81,8 @@ final class Scene {
                 deals,
                 new DeliveredHours(this),
                 new IdleHours(this),
+                new AskedPrices(this),
+                new RecoveredLeases(this),
                 new Bills(this),
                 new ContractWatch(this),
                 jobs,

@@ -69,7 +69,7 @@ public final class Hours {
     }
 
     /** The buyer's price at a time, or its first one before the start. */
-    static long priceMicros(Lease lease, long atS) {
+    public static long priceMicros(Lease lease, long atS) {
         return Objects.requireNonNullElse(lease.pricesMicros.floorEntry(atS), lease.pricesMicros.firstEntry())
                 .getValue();
     }

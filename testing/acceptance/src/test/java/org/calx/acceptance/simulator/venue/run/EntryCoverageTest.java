@@ -2,6 +2,7 @@ package org.calx.acceptance.simulator.venue.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,37 +18,20 @@ import org.junit.jupiter.api.Test;
 
 /** A new type of journal entry needs a check of its amounts, and a story in which that check judges it. */
 class EntryCoverageTest {
-    /** Options of {@code calx simulate venue}. The seeds are constant, so that CI finds nothing new by chance. */
-    static final List<String> STORIES = List.of(
-            "--small --seed 21 --days 2 --pace 14 --start 2026-09-01 --china true --only machines.re,machines.extend,machines.bid,"
-                    + "machines.offer,machines.contract,machines.dispute,machines.maintenance,machines.terms,machines.green,"
-                    + "machines.lower-usage,machines.node-failure,tax.details,fault.store",
-            "--small --seed 22 --days 4 --pace 8 --start 2026-09-01 --china false"
-                    + " --only finance,market.trade,machines.reserve,fault.store,fault.restore",
-            "--small --seed 23 --days 2 --start 2026-09-01 --china false --only machines.rent,fault.outage");
-
-    /** The types that these stories miss, mostly because they need weeks. They must still have a check. This list may only shrink. */
-    private static final Set<Enum<?>> BEYOND_SHORT_STORIES = Set.of(
-            GridEntryType.AVAILABILITY_CREDIT,
-            GridEntryType.MAINTENANCE_CREDIT,
-            GridEntryType.CLOSE_OUT,
-            GridEntryType.CLOSE_OUT_CORRECTION,
-            GridEntryType.DEPOSIT_PAYOUT,
-            GridEntryType.INDEX_ADJUSTMENT,
-            GridEntryType.DEBT_PAYMENT,
-            GridEntryType.OUTAGE_USAGE,
-            FinanceEntryType.HEDGE_DRAW,
-            FinanceEntryType.INSTALMENT,
-            FinanceEntryType.RECEIVABLE_SALE,
-            FinanceEntryType.RECEIVABLE_PAYMENT,
-            FinanceEntryType.POOL_PAYOUT,
-            FinanceEntryType.DEBT_PAYMENT);
+    private static final List<String> MODEL_FREE_CHECKS = List.of(
+            "loss-never-accepted",
+            "collateral-given-away",
+            "act-changes-value",
+            "fixing-moves-alone",
+            "tax-in-index",
+            "tax-in-sold-rent",
+            "honest-customer-restricted");
 
     @Test
-    void smallStoriesJudgeTheTypesOfEntryThroughAnOutageAndLossesOfData() {
+    void smallStoriesJudgeTheTypesOfEntryThroughAnOutageAndLossesOfData() throws IOException {
         SoftAssertions softly = new SoftAssertions();
         Map<String, Tally.Count> counts = new TreeMap<>();
-        for (String options : STORIES) {
+        for (String options : FixedStories.small()) {
             Journal journal = new Journal(_ -> {});
             StoryRun.play(SimulateVenue.storyOf(options.split(" ")), journal, _ -> false);
             System.out.println(options + ": " + journal.tally().counts());
@@ -62,9 +46,12 @@ class EntryCoverageTest {
         assertThat(types().map(JournalFeed::checkName))
                 .as("types without a check")
                 .allMatch(counts::containsKey);
-        assertThat(types().filter(type -> !BEYOND_SHORT_STORIES.contains(type)).map(JournalFeed::checkName))
+        assertThat(types().map(JournalFeed::checkName))
                 .as("types that were never judged; add an action that produces them to a story")
                 .allMatch(check -> counts.get(check).judged() > 0);
+        assertThat(MODEL_FREE_CHECKS)
+                .allMatch(
+                        check -> counts.containsKey(check) && counts.get(check).judged() > 0);
     }
 
     @Test

@@ -28,7 +28,9 @@ class PlantedFaultsTest {
         assertThat(PlantedFault.all())
                 .extracting(PlantedFault::name)
                 .doesNotHaveDuplicates()
-                .hasSizeGreaterThanOrEqualTo(20);
+                .hasSizeGreaterThanOrEqualTo(20)
+                .filteredOn(name -> name.startsWith("loss-"))
+                .hasSizeGreaterThanOrEqualTo(5);
         assertThat(plantAll().values()).allMatch(source -> source.contains(FaultSwitch.class.getName()));
     }
 
@@ -43,7 +45,7 @@ class PlantedFaultsTest {
         command.addAll(List.of("-cp", classes + File.pathSeparator + CLASS_PATH, PlantedRun.class.getName()));
         command.add(System.getProperty("planted.faults", ".*"));
         String file = System.getProperty("planted.stories");
-        command.addAll(file == null ? EntryCoverageTest.STORIES : Files.readAllLines(Path.of(file)));
+        command.addAll(file == null ? FixedStories.all() : FixedStories.read(Path.of(file)));
         Path report = Path.of("target/planted-faults.txt");
         Process run = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -13,8 +13,6 @@ import org.calx.acceptance.simulator.venue.story.Violation;
 
 /** Plays stories in a JVM that has the planted faults: each once without a fault, and then with each fault that it reaches. */
 final class PlantedRun {
-    /** A fault that no story lets change an amount proves nothing. */
-    private static final int MIN_CAUGHT = 18;
 
     /** A story's run without a fault: the checks that failed in it, and the faults whose code it reached. */
     private record Baseline(Story story, List<Long> amountsMicros, Set<String> failing, Set<String> reached) {}
@@ -26,7 +24,7 @@ final class PlantedRun {
 
     private PlantedRun() {}
 
-    /** Takes a pattern of the faults' names, and then each story's options as one argument. Exits with 1 after a miss or too few catches. */
+    /** Takes a pattern of the faults' names, and then each story's options as one argument. Exits with 1 after a miss, or if a fault is never caught. */
     static void main(String[] arguments) throws IOException {
         LogManager.getLogManager().reset();
         PlantedRun run = new PlantedRun();
@@ -91,6 +89,6 @@ final class PlantedRun {
         System.out.printf(
                 "Always caught: %d of %d; missed: %s; without effect: %s%n",
                 caught.size(), faults.size(), missed, idle);
-        return !hasFalseAlarm && missed.isEmpty() && caught.size() >= Math.min(MIN_CAUGHT, faults.size());
+        return !hasFalseAlarm && missed.isEmpty() && idle.isEmpty();
     }
 }
