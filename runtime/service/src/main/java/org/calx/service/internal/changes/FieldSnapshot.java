@@ -19,7 +19,7 @@ public final class FieldSnapshot {
     private final Collection<?>[] emptyCollections;
     private final Map<?, ?>[] emptyMaps;
 
-    private record Fields(Object object, long[] primitives, Object[] references, StoredFields.Comparison comparison) {}
+    private record Fields(Object object, long[] primitives, Object[] references, StoredFields.Accessor accessor) {}
 
     private record Elements(Collection<?> collection, Object[] elements) {
         boolean isUnchanged() {
@@ -70,7 +70,7 @@ public final class FieldSnapshot {
     public boolean isUnchanged() {
         boolean isUnchanged = true;
         for (Fields fields : objects) {
-            isUnchanged &= fields.comparison.matches(fields.object, fields.primitives, fields.references);
+            isUnchanged &= fields.accessor.matches(fields.object, fields.primitives, fields.references);
         }
         for (Collection<?> collection : emptyCollections) {
             isUnchanged &= collection.isEmpty();
@@ -105,6 +105,8 @@ public final class FieldSnapshot {
                 case Optional<?> optional -> optional.ifPresent(this::add);
                 case Collection<?> collection -> addCollection(collection);
                 case Map<?, ?> map -> addMap(map);
+                case Record immutable ->
+                    StoredFields.of(value.getClass()).components(immutable).forEach(this::add);
                 default -> addObject(value);
             }
         }
@@ -132,10 +134,10 @@ public final class FieldSnapshot {
                 return;
             }
             StoredFields fields = StoredFields.of(object.getClass());
-            Object[] references = fields.references(object);
-            if (!(object instanceof Record)) {
-                objects.add(new Fields(object, fields.primitives(object), references, fields.comparison()));
-            }
+            long[] primitives = new long[fields.primitiveCount()];
+            Object[] references = new Object[fields.referenceCount()];
+            fields.accessor().copy(object, primitives, references);
+            objects.add(new Fields(object, primitives, references, fields.accessor()));
             for (Object reference : references) {
                 add(reference);
             }

@@ -5,6 +5,7 @@ import static java.lang.constant.ConstantDescs.CD_Object;
 import static java.lang.constant.ConstantDescs.CD_boolean;
 import static java.lang.constant.ConstantDescs.CD_double;
 import static java.lang.constant.ConstantDescs.CD_long;
+import static java.lang.constant.ConstantDescs.CD_void;
 import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
@@ -23,6 +24,7 @@ import java.util.List;
 final class StoredFields {
     private static final MethodTypeDesc MATCHES =
             MethodTypeDesc.of(CD_boolean, CD_Object, CD_long.arrayType(), CD_Object.arrayType());
+    private static final MethodTypeDesc COPY = MATCHES.changeReturnType(CD_void);
     private static final int OBJECT_SLOT = 1;
     private static final int PRIMITIVES_SLOT = 2;
     private static final int REFERENCES_SLOT = 3;
@@ -35,10 +37,12 @@ final class StoredFields {
 
     private final List<Field> primitives = new ArrayList<>();
     private final List<Field> references = new ArrayList<>();
-    private final Comparison comparison;
+    private final Accessor accessor;
 
-    /** Compares an object with values that were read from it. It is generated, since reflection is too slow for every commit. */
-    interface Comparison {
+    /** Copies an object's fields, and compares it with such a copy. It is generated, since reflection is too slow for every commit. */
+    interface Accessor {
+        void copy(Object object, long[] primitives, Object[] references);
+
         boolean matches(Object object, long[] primitives, Object[] references);
     }
 
@@ -53,32 +57,32 @@ final class StoredFields {
         if (!type.isRecord() && !isVisible) {
             throw new IllegalArgumentException(type.getTypeName() + " must be a record, or public with public fields");
         }
-        comparison = type.isRecord() ? null : generate(describe(type));
+        accessor = type.isRecord() ? null : generate(describe(type));
     }
 
     static StoredFields of(Class<?> type) {
         return KNOWN.get(type);
     }
 
-    /** Returns the comparison of a class that is not a record. */
-    Comparison comparison() {
-        return comparison;
+    /** Returns the accessor of a class that is not a record. */
+    Accessor accessor() {
+        return accessor;
     }
 
-    long[] primitives(Object object) {
-        return primitives.stream().mapToLong(field -> bits(read(field, object))).toArray();
+    int primitiveCount() {
+        return primitives.size();
     }
 
-    Object[] references(Object object) {
-        return references.stream().map(field -> read(field, object)).toArray();
+    int referenceCount() {
+        return references.size();
     }
 
-    private static long bits(Object primitive) {
-        return switch (primitive) {
-            case Boolean isSet -> isSet ? 1 : 0;
-            case Double number -> Double.doubleToRawLongBits(number);
-            default -> ((Number) primitive).longValue();
-        };
+    /** Returns the components of a record that may contain something mutable. */
+    List<Object> components(Record value) {
+        return references.stream()
+                .filter(field -> field.getType() != String.class)
+                .map(field -> read(field, value))
+                .toList();
     }
 
     private static Object read(Field field, Object object) {
@@ -89,17 +93,18 @@ final class StoredFields {
         }
     }
 
-    private Comparison generate(ClassDesc type) {
-        ClassDesc name = describe(Comparison.class).nested("Generated");
+    private Accessor generate(ClassDesc type) {
+        ClassDesc name = describe(Accessor.class).nested("Generated");
         byte[] bytes = ClassFile.of().build(name, builder -> {
-            builder.withInterfaceSymbols(describe(Comparison.class));
+            builder.withInterfaceSymbols(describe(Accessor.class));
             builder.withMethodBody(INIT_NAME, MTD_void, ClassFile.ACC_PUBLIC, StoredFields::emitConstructor);
+            builder.withMethodBody("copy", COPY, ClassFile.ACC_PUBLIC, code -> emitCopy(code, type));
             builder.withMethodBody("matches", MATCHES, ClassFile.ACC_PUBLIC, code -> emitMatches(code, type));
         });
         try {
             Class<?> generated =
                     MethodHandles.lookup().defineHiddenClass(bytes, true).lookupClass();
-            return (Comparison) generated.getConstructor().newInstance();
+            return (Accessor) generated.getConstructor().newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
@@ -114,22 +119,41 @@ final class StoredFields {
         Label differs = code.newLabel();
         code.aload(OBJECT_SLOT).checkcast(type).astore(OBJECT_SLOT);
         for (int index = 0; index < primitives.size(); index++) {
-            Field field = primitives.get(index);
-            code.aload(OBJECT_SLOT).getfield(type, field.getName(), describe(field.getType()));
-            if (field.getType() == double.class) {
-                code.invokestatic(CD_Double, "doubleToRawLongBits", MethodTypeDesc.of(CD_long, CD_double));
-            } else if (field.getType() != long.class) {
-                code.i2l();
-            }
+            emitLoad(code, type, primitives.get(index));
             code.aload(PRIMITIVES_SLOT).loadConstant(index).laload().lcmp().ifne(differs);
         }
         for (int index = 0; index < references.size(); index++) {
-            Field field = references.get(index);
-            code.aload(OBJECT_SLOT).getfield(type, field.getName(), describe(field.getType()));
+            emitLoad(code, type, references.get(index));
             code.aload(REFERENCES_SLOT).loadConstant(index).aaload().if_acmpne(differs);
         }
         code.iconst_1().ireturn();
         code.labelBinding(differs).iconst_0().ireturn();
+    }
+
+    /** Emits the equivalent of {@code primitives[0] = object.a; references[0] = object.b; ...}. */
+    private void emitCopy(CodeBuilder code, ClassDesc type) {
+        code.aload(OBJECT_SLOT).checkcast(type).astore(OBJECT_SLOT);
+        for (int index = 0; index < primitives.size(); index++) {
+            code.aload(PRIMITIVES_SLOT).loadConstant(index);
+            emitLoad(code, type, primitives.get(index));
+            code.lastore();
+        }
+        for (int index = 0; index < references.size(); index++) {
+            code.aload(REFERENCES_SLOT).loadConstant(index);
+            emitLoad(code, type, references.get(index));
+            code.aastore();
+        }
+        code.return_();
+    }
+
+    /** Pushes a field of the object, as a long if it is primitive. */
+    private static void emitLoad(CodeBuilder code, ClassDesc type, Field field) {
+        code.aload(OBJECT_SLOT).getfield(type, field.getName(), describe(field.getType()));
+        if (field.getType() == double.class) {
+            code.invokestatic(CD_Double, "doubleToRawLongBits", MethodTypeDesc.of(CD_long, CD_double));
+        } else if (field.getType().isPrimitive() && field.getType() != long.class) {
+            code.i2l();
+        }
     }
 
     private static ClassDesc describe(Class<?> type) {
