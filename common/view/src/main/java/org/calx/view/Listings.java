@@ -35,6 +35,10 @@ public final class Listings {
     private final Detail detail;
     private final Map<Integer, InstrumentSpec> waiting = new TreeMap<>();
     private final PayoffCodes payoffCodes = new PayoffCodes();
+    
+    /** A copy of {@link #live}, or null after a change. It is written under that map's monitor. */
+    private volatile List<InstrumentView> liveCopy;
+
     private long removedTradesNs;
     private volatile CommoditySpreads spreads = CommoditySpreads.NONE;
 
@@ -92,6 +96,7 @@ public final class Listings {
         instruments.put(spec.instrumentId(), view);
         byId.put(spec.instrumentId(), view);
         live.put(spec.instrumentId(), view);
+dropLiveCopy();
         bySymbol.put(spec.symbol(), view);
         if (underlying != null) {
             optionsByFuture
@@ -103,6 +108,7 @@ public final class Listings {
 
     void expire(InstrumentView instrument, int businessDay, long finalMicros, int fixings) {
         live.remove(instrument.spec.instrumentId());
+dropLiveCopy();
         instrument.expire(businessDay, finalMicros, fixings);
     }
 
@@ -133,6 +139,7 @@ public final class Listings {
             return;
         }
         live.remove(instrumentId);
+dropLiveCopy();
         bySymbol.remove(removed.spec.symbol());
         optionsByFuture.remove(instrumentId);
         if (removed.underlying() != null) {
@@ -224,8 +231,17 @@ public final class Listings {
 
     /** Instruments that have not expired. */
     public List<InstrumentView> live() {
-        return List.copyOf(live.values());
-    }
+        List<InstrumentView> copy = liveCopy;
+if (copy != null) { return copy; }
+synchronized (live) {
+liveCopy = List.copyOf(live.values());
+return liveCopy;
+}
+}
+
+private void dropLiveCopy() {
+synchronized (live) { liveCopy = null; }
+}
 
     /** Those of them that can be held, which have marks, risk arrays and settlements: all but spreads. */
     public List<InstrumentView> held() {
