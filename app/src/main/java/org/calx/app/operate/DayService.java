@@ -46,6 +46,9 @@ final class DayService implements NettedService, DayListener {
     private DayRunner runner;
     private EventHold hold;
 
+/** Whether the last rejected step was an expiry that only waits for its last fixing, as each month does. */
+private boolean isUsualWait;
+
     /**
      * @param dayEnd asked once, when the venue is known; it may check the venue and throw
      * @param grace how long an account may lack margin before it is liquidated; empty for no liquidation
@@ -125,7 +128,12 @@ final class DayService implements NettedService, DayListener {
 
     @Override
     public void onRefused(DayStep step, RejectReason reason) {
-        System.err.println("calx: " + step.name() + " was rejected and will be retried: " + reason.text());
+        isUsualWait = HeldExpiry.withoutUsualWaits(runtime.venue(), List.of(step), step.due()).isEmpty();
+if (isUsualWait) {
+System.out.println(step.name() + " waits until its last fixing is final");
+} else {
+System.err.println("calx: " + step.name() + " was rejected and will be retried: " + reason.text());
+}
     }
 
     @Override
@@ -135,6 +143,6 @@ final class DayService implements NettedService, DayListener {
 
     @Override
     public void onExpiryHeld(HeldExpiry held) {
-        System.err.println("calx: alert: " + held.instrument() + ": " + held.advice());
+        if (!isUsualWait) { System.err.println("calx: alert: " + held.instrument() + ": " + held.advice()); }
     }
 }
