@@ -1,5 +1,6 @@
 package org.calx.lab.internal.compute;
 
+import java.time.Duration;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -34,7 +35,10 @@ public final class SimulatedProvider implements AutoCloseable {
     /** A price that changed with each of the demo's short days would void the quote that a visitor is reading. */
     private static final BigDecimal MAX_DRIFT = new BigDecimal("0.02");
 
-    private static final List<String> FEATURES = List.of(
+    /** A simulated grade lasts 89 days, so it outlives a renewal that the venue has rejected. */
+private static final long GRADE_INTERVAL_S = Duration.ofDays(28).toSeconds();
+
+private static final List<String> FEATURES = List.of(
             Drawing.FEATURE,
             Syncing.IMAGE,
             Syncing.ENTRY_POINT,
@@ -54,6 +58,7 @@ public final class SimulatedProvider implements AutoCloseable {
     private final SimulatedPorts ports;
     private final Map<String, Price> prices = new HashMap<>();
     private SimulatedCluster cluster;
+private long gradedS;
 
     /**
      * Creates a provider that joins at its first {@link #follow}.
@@ -83,7 +88,10 @@ public final class SimulatedProvider implements AutoCloseable {
     public synchronized void follow(Map<String, BigDecimal> indexByModel) {
         if (cluster == null) {
             cluster = join(indexByModel);
-        }
+} else if (cluster.lastSync().update().nowS() - gradedS >= GRADE_INTERVAL_S) {
+// Joining again renews the grades. The first cluster stays, because it knows what has been metered.
+join(indexByModel);
+}
         for (String model : site.models()) {
             Price price = site.price(model, indexByModel.get(model));
             if (!prices.containsKey(model) || hasMoved(prices.get(model).price(), price.price())) {
@@ -111,6 +119,8 @@ public final class SimulatedProvider implements AutoCloseable {
         }
         requireAllNodes();
         joined.heartbeat();
+gradedS = joined.lastSync().update().nowS();
+prices.clear();
         return joined;
     }
 
