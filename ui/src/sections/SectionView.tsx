@@ -1,6 +1,6 @@
-import { createElement, lazy, Suspense } from 'react';
+import { createElement, Suspense, useEffect, type ComponentType } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
+import { createStore, useStore } from 'zustand';
 import css from '../screens/desk/desk.module.css';
 import { askForKey } from '../screens/header/loginStore';
 import button from '../screens/shared/button.module.css';
@@ -11,11 +11,25 @@ import { obstacleOf, SECTIONS } from './registry';
 import { SectionBoundary } from './SectionBoundary';
 import { useVisitor } from './useVisitor';
 
-const VIEWS = new Map(
-  [...SECTIONS].map(([name, { load }]) => [name, lazy(async () => ({ default: await load() }))] as const),
-);
-
 const LOADING = <main id="main" className={css.opening} aria-busy />;
+
+const loadedViews = createStore<Record<string, { view: ComponentType } | { error: unknown }>>(() => ({}));
+
+/** React shows a `lazy` view only when it is idle, and on a slow computer a busy market never lets it be. */
+function LoadedSection({ name }: { name: string }) {
+  const loaded = useStore(loadedViews, (views) => views[name]);
+  useEffect(() => {
+    if (loaded) return;
+    const { load } = SECTIONS.get(name)!;
+    load().then(
+      (view) => loadedViews.setState({ [name]: { view } }),
+      (error: unknown) => loadedViews.setState({ [name]: { error } }),
+    );
+  }, [name, loaded]);
+  if (!loaded) return LOADING;
+  if ('error' in loaded) throw loaded.error;
+  return createElement(loaded.view);
+}
 
 /** A section, or why it cannot be shown. It is mounted afresh when its service returns, and so reloads what it has missed. */
 export function SectionView({ name }: { name: string }) {
@@ -42,7 +56,9 @@ export function SectionView({ name }: { name: string }) {
   }
   return (
     <SectionBoundary key={name}>
-      <Suspense fallback={LOADING}>{createElement(VIEWS.get(name)!)}</Suspense>
+      <Suspense fallback={LOADING}>
+        <LoadedSection name={name} />
+      </Suspense>
     </SectionBoundary>
   );
 }
