@@ -67,7 +67,35 @@ async function sendDialog(user, label, options) {
   await user.ask(label, {}, options);
 }
 
-const acceptPrice = (user) => sendDialog(user, 'Accept a higher price');
+async function instanceDialogs(user) {
+  await sendDialog(user, 'Accept a higher price');
+  await sendDialog(user, 'Change budget');
+  await sendDialog(user, 'Enlarge', { reviewed: true });
+  await sendDialog(user, 'Stop');
+  await sendDialog(user, 'Keep longer', { reviewed: true });
+}
+
+async function leaseDialogs(user) {
+  await sendDialog(user, 'Extend', { reviewed: true });
+  await sendDialog(user, 'Sell idle hours');
+  await user.go('machines');
+  await sendDialog(user, 'Set budget');
+}
+
+async function contract(user) {
+  await user.go('machines/months');
+  await sendDialog(user, 'Post a tender');
+  await sendDialog(user, 'Sign');
+}
+
+async function lending(user) {
+  await user.go('finance/loans');
+  await user.row(/requested/i).getByRole('link').click();
+  await sendDialog(user, 'Lend');
+  await user.go('finance/pools');
+  await sendDialog(user, 'Buy');
+  await sendDialog(user, 'Create a pool');
+}
 
 const unitBid = (user) => sendDialog(user, 'Bid for units');
 
@@ -85,7 +113,13 @@ async function put(user) {
 export async function providerForms(user) {
   await user.page.getByTestId('role').click();
   await user.page.getByTestId('role-provider').click();
-  await sendDialog(user, 'Announce maintenance');
+  for (const label of ['Announce maintenance', 'Set H100 price', 'Set disk price', 'Set bond']) {
+    await sendDialog(user, label);
+  }
+  await user.go('convert');
+  await sendDialog(user, 'Quote a basis');
+  await user.go('finance/loans');
+  await sendDialog(user, 'Request a loan');
   await user.go('finance/receivables');
   await sendDialog(user, 'Sell rent', { reviewed: true });
 }
@@ -106,8 +140,11 @@ export const FORMS = [
   swaps,
   put,
   instance,
-  acceptPrice,
+  instanceDialogs,
   lease,
+  leaseDialogs,
   leaseBid,
+  contract,
+  lending,
   brokerOrder,
 ];

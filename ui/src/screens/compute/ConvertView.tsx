@@ -17,9 +17,11 @@ import {
   usePolled,
 } from '../../kit';
 import { useExchange } from '../../services/context';
+import type { Instrument } from '../../services/instruments/Instrument';
+import { IS_MONTH } from '../../services/instruments/months';
 import type { BasisQuote, Conversion, Sum } from './bookTypes';
 import { CommissionNote } from './CommissionNote';
-import type { Offer } from './types';
+import type { Info, Offer } from './types';
 import { SLOW_MS, useGrid } from './useGrid';
 import { WholePriceNote } from './WholePriceNote';
 
@@ -131,12 +133,19 @@ function SumTable({ sum }: { sum: Sum }) {
   );
 }
 
+/** Only a month that has not begun can be converted. */
+function isComingMonth({ contract, expirationMs }: Instrument, nowS: number): boolean {
+  const now = new Date(nowS * 1000);
+  return IS_MONTH.test(contract) && (expirationMs ?? 0) > Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + 1);
+}
+
 function QuoteDialog() {
   const { b, call, allow, mayTrade } = useGrid();
   const [side, setSide] = useState('sell');
   const models = usePolled<Offer[]>('public/grid.get_prices', {}, SLOW_MS).value?.map(({ model }) => model);
   const listed = useStore(useExchange().instruments.store, ({ list }) => list);
-  const futures = listed.filter(({ product, perpetual }) => !perpetual && models?.includes(product));
+  const nowS = usePolled<Info>('public/grid.get_info', {}, SLOW_MS).value?.now_s ?? 0;
+  const futures = listed.filter((future) => models?.includes(future.product) && isComingMonth(future, nowS));
   return (
     <Ask<string>
       small

@@ -9,7 +9,7 @@ export interface MonthRow {
   byProduct: Map<string, Instrument>;
 }
 
-const IS_MONTH = /^\d+[A-Z]+\d+$/;
+export const IS_MONTH = /^\d+[A-Z]+\d+$/;
 
 /** Listed contracts by when they end, nearest first, and quarters and years last: months of all products stand together whatever their last days are. */
 export function byMonth(instruments: Instrument[]): MonthRow[] {
