@@ -36,7 +36,9 @@ import org.calx.view.duty.DutyDay;
  */
 public final class DemoMarket implements AutoCloseable {
 
-    private static final long IDLE_NS = 1_000_000;
+    /** About the time between two turns at the default rate. */
+private static final long IDLE_NS = 5_000_000;
+
     private static final long LEAVE_TIMEOUT_NS = 10_000_000_000L;
     private static final long MAKER_PACE_NS = 500_000_000;
     private static final Pace MAKER_PACE = new Pace(MAKER_PACE_NS, MAKER_PACE_NS);
@@ -57,7 +59,7 @@ public final class DemoMarket implements AutoCloseable {
     private final DemoConfig config;
     private final VenueConductor conductor;
     private final SplittableRandom turns;
-    private final Stage stage;
+    private final DemoPace pace;
     private Pacer pacer;
     private volatile boolean stopped;
 
@@ -183,7 +185,7 @@ public final class DemoMarket implements AutoCloseable {
         this.host = host;
         this.prices = prices;
         this.config = config;
-        stage = pace.stage();
+        this.pace = pace;
         operator = connector.connect(DemoRoster.OPERATOR_SENDER, roster.keys().operator());
         operator.addReader(venue);
         operator.addReader(statistics);
@@ -294,7 +296,8 @@ public final class DemoMarket implements AutoCloseable {
         if (isUpToDate(publishers)) {
             work += conductor.doWork(nowNs);
         }
-        if (conductor.isPriced() && (host == null || host.isUp()) && isUpToDate(clients)) {
+        makerDesk.attend(optionMaker);
+if (conductor.isPriced() && !pace.areTradersResting() && (host == null || host.isUp()) && isUpToDate(clients)) {
             if (pacer == null) {
                 pacer = new Pacer(config.commandsPerSecond(), nowNs);
             }
@@ -316,7 +319,6 @@ public final class DemoMarket implements AutoCloseable {
     }
 
     private int makeOptions(long nowNs) {
-        makerDesk.attend(optionMaker);
         int work = optionMaker.doWork(nowNs);
         if (work > 0) {
             makerDesk.setDuties(DutyState.of(venue, DemoRoster.OPTIONS.accountId()));
@@ -341,7 +343,7 @@ public final class DemoMarket implements AutoCloseable {
             ticket -= TURN_PERCENT[bot];
             bot++;
         }
-        if (!stage.areTakersPaused() || !DemoRoster.TAKERS.contains(DemoRoster.BOTS.get(bot))) {
+        if (!pace.stage().areTakersPaused() || !DemoRoster.TAKERS.contains(DemoRoster.BOTS.get(bot))) {
             bots.get(bot).act();
         }
     }

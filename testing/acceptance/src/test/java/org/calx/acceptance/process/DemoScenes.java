@@ -10,6 +10,9 @@ import tools.jackson.databind.JsonNode;
 
 /** A running demo's tour, as its page uses it. */
 record DemoScenes(Api api) {
+/** The scenes of the six buttons. Those that move prices come last. */
+static final List<String> BUTTONS = List.of("split_order", "informed_flow", "spoofing", "node_failure", "member_default", "index_jump");
+
     /** Waits until each of the nine parts has a figure. */
     void awaitFigures() {
         for (String part :
@@ -20,10 +23,14 @@ record DemoScenes(Api api) {
         Poll.slowlyUntil("a count of alerts", () -> tour().get("figures").has("supervision"));
     }
 
-    /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
+    /** Waits until the tour offers a scene. */
+void awaitScene(String scene) {
+Poll.slowlyUntil("the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
+}
+
+/** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
     JsonNode play(String scene) {
-        Poll.slowlyUntil(
-                "the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
+        awaitScene(scene);
         api.result("private/calx.start_demo_scene?scene=" + scene);
         JsonNode run = runOf(scene);
         while ("running".equals(run.get("state").asString())) {

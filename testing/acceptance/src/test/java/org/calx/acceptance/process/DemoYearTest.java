@@ -1,5 +1,11 @@
 package org.calx.acceptance.process;
 
+import java.nio.file.Files;
+import org.calx.service.supervisor.FreePorts;
+import java.util.Map;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import org.junit.jupiter.api.io.CleanupMode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,61 +23,96 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The plain demo skips from expiry to expiry, which still opens, fixes and settles every date, and is then resumed. */
+/**
+ * The demo skips from expiry to expiry and trades for one day after each, and is then resumed. It opens, fixes and settles every
+ * business date with all its services.
+ */
 @Tag("long")
 class DemoYearTest {
     private static final int DAYS = Integer.getInteger("calx.demo.days", 365);
 
-    @TempDir
-    Path folder;
+    /** Most of a skipped day's work is for each contract, so the test lists about a third of them, of every product. */
+private static final String FEWER_CONTRACTS = """
+            # Your own settings below this line are kept, and override those above.
+            markets.COMPUTE.months {
+              A100 { count = 6, quarters = 1, years = 0 }
+              B200.options { months = 1, strikes = 1 }
+              H100 { options.strikes = 2, future-options.strikes = 1 }
+            }
+            """;
+
+@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder;
 
     @Test
     @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void everyPartWorksAfterAYearAndAResume() throws IOException {
         Launcher.assumePackaged();
-        LocalDate end;
-        try (Running demo = start();
-                Api api = new Api(demo.awaitLine("listening "), demo.awaitLine("key "))) {
-            end = businessDate(api).plusDays(DAYS);
-            skipTo(end, api);
-            DemoStatus.stopWithoutErrors(demo);
-        }
+        // The demo replaces the addresses, and keeps the rest.
+Files.writeString(Files.createDirectory(folder.resolve("demo")).resolve("venue.conf"),
+"http = \"127.0.0.1:0\", nodes = [\"127.0.0.1:%d\"]\n".formatted(FreePorts.find(1)) + FEWER_CONTRACTS);
+LocalDate end;
+try (Running demo = start()) {
+String url = demo.awaitLine("listening ");
+String key = demo.awaitLine("key ");
+try (Api api = new Api(url, key)) {
+end = businessDate(api).plusDays(DAYS);
+skipTo(end, api);
+listsTheMonthsFrom(end, api);
+// A resume registers the providers again, and so would hide grades that have expired.
+offersEveryPart(new DemoRenting(url, key, api));
+}
+DemoStatus.stopWithoutErrors(demo);
+}
         try (Running demo = start()) {
             String url = demo.awaitLine("listening ");
             String key = demo.awaitLine("key ");
             try (Api api = new Api(url, key)) {
                 assertThat(businessDate(api)).isAfterOrEqualTo(end);
                 DemoScenes scenes = new DemoScenes(api);
-                List.of("split_order", "informed_flow", "spoofing", "node_failure", "member_default", "index_jump")
+                DemoScenes.BUTTONS
                         .forEach(scenes::play);
-                scenes.awaitFigures();
                 DemoRenting visitor = new DemoRenting(url, key, api);
-                visitor.findsLoansAndUnitsOnOffer();
-                visitor.usesAnInstanceOfEachTemplate();
+offersEveryPart(visitor);
+visitor.usesAnInstanceOfEachTemplate();
             }
             DemoStatus.stopWithoutErrors(demo);
         }
     }
 
-    private Running start() {
-        return Launcher.start(
+    private static void offersEveryPart(DemoRenting visitor) {
+new DemoScenes(visitor.api()).awaitFigures();
+visitor.findsLoansAndUnitsOnOffer();
+visitor.pricesFollowTheIndex();
+}
+
+/** Unlike the tests' other processes, this one runs long enough to gain from the optimising compiler. */
+private Running start() { return Launcher.start(Map.of("CALX_JAVA_OPTS", ""),
                 "demo", "--http", "0", "--dir", folder.resolve("demo").toString());
     }
 
     private static void skipTo(LocalDate end, Api api) {
-        while (businessDate(api).isBefore(end)) {
-            LocalDate date = businessDate(api);
-            Poll.slowlyUntil("the date after " + date, () -> {
-                JsonNode clock = api.result("public/calx.get_venue").get("demo_clock");
-                if (!clock.get("skipping").asBoolean()) {
-                    api.result("private/calx.set_demo_clock?skip_to_expiry=true");
-                }
-                return businessDate(api).isAfter(date);
-            });
-        }
-    }
+while (businessDate(api).isBefore(end)) {
+api.result("private/calx.set_demo_clock?day_ms=5000&skip_to_expiry=true");
+// The last of these dates is traded, since a skip ends at an opening.
+do {
+LocalDate date = businessDate(api);
+Poll.slowlyUntil("the date after " + date, () -> businessDate(api).isAfter(date));
+} while (api.result("public/calx.get_venue").at("/demo_clock/skipping").asBoolean());
+}
+api.result("private/calx.set_demo_clock?day_ms=60000");
+}
 
-    private static LocalDate businessDate(Api api) {
+    /** The demo lists six months of H100, and a month expires within a week of its last day. */
+private static void listsTheMonthsFrom(LocalDate date, Api api) {
+assertThat(api.result("public/get_instruments?currency=H100&kind=future").valueStream()
+.filter(future -> future.get("instrument_name").asString().matches("H100-\\d{2}[A-Z]{3}\\d{2}"))
+.map(future -> Instant.ofEpochMilli(future.get("expiration_timestamp").asLong()))
+.map(expiry -> LocalDate.ofInstant(expiry, ZoneOffset.UTC)))
+.hasSizeGreaterThanOrEqualTo(6)
+.allMatch(expiry -> expiry.isAfter(date.minusWeeks(1)));
+}
+
+private static LocalDate businessDate(Api api) {
         return LocalDate.parse(api.result("public/calx.get_venue")
                 .at("/business_dates/COMPUTE")
                 .asString());

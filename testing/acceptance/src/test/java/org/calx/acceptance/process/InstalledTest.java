@@ -1,5 +1,6 @@
 package org.calx.acceptance.process;
 
+import org.calx.testkit.client.Api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -86,19 +87,24 @@ class InstalledTest {
     }
 
     @Test
-    void opensTheMarketWithItsPage() throws Exception {
-        try (Running demo = calx("demo", "--for", "10s", "--http", "0");
-                HttpClient http = HttpClient.newHttpClient()) {
-            String url = demo.awaitLine("listening ");
-            URI tour = URI.create(url + "/api/v2/public/calx.get_demo_tour");
-            assertThat(http.send(HttpRequest.newBuilder(tour).build(), BodyHandlers.ofString())
-                            .body())
-                    .contains("index_jump", "member_default");
-            if (Files.exists(home.resolve("page"))) {
-                HttpRequest page = HttpRequest.newBuilder(URI.create(url + "/")).build();
-                assertThat(http.send(page, BodyHandlers.ofString()).body()).contains("<html");
-            }
-            assertThat(demo.exitCode()).as("%s", demo.errors()).isZero();
+    void opensTheMarketWithTheWholeTourAndTheCheckoutsPage() throws Exception {
+try (Running demo = calx("demo", "--http", "0");
+HttpClient http = HttpClient.newHttpClient()) {
+String url = demo.awaitLine("listening ");
+try (Api api = new Api(url, demo.awaitLine("key "))) {
+DemoScenes tour = new DemoScenes(api);
+DemoScenes.BUTTONS.forEach(tour::awaitScene);
+tour.awaitFigures();
+}
+// The page names its scripts by their content's hash.
+Path built = Launcher.root().resolve("ui/dist/index.html");
+if (Files.exists(built)) {
+assertThat(home.resolve("page/index.html")).hasSameBinaryContentAs(built);
+HttpRequest page = HttpRequest.newBuilder(URI.create(url + "/")).build();
+assertThat(http.send(page, BodyHandlers.ofString()).body()).contains("<html");
+}
+demo.terminate();
+assertThat(demo.exitCode()).as("%s", demo.errors()).isZero();
             assertThat(demo.output().getLast()).startsWith("Ended: ");
             assertThat(folder.resolve(".local/share/calx/demo/keys.properties")).exists();
         }
