@@ -90,7 +90,10 @@ async function contract(user) {
 
 async function lending(user) {
   await user.go('finance/loans');
-  await user.row(/requested/i).getByRole('link').click();
+  await user
+    .row(/requested/i)
+    .getByRole('link')
+    .click();
   await sendDialog(user, 'Lend');
   await user.go('finance/pools');
   await sendDialog(user, 'Buy');

@@ -46,8 +46,8 @@ final class DayService implements NettedService, DayListener {
     private DayRunner runner;
     private EventHold hold;
 
-/** Whether the last rejected step was an expiry that only waits for its last fixing, as each month does. */
-private boolean isUsualWait;
+    /** Whether the last rejected step was an expiry that only waits for its last fixing, as each month does. */
+    private boolean isUsualWait;
 
     /**
      * @param dayEnd asked once, when the venue is known; it may check the venue and throw
@@ -128,12 +128,13 @@ private boolean isUsualWait;
 
     @Override
     public void onRefused(DayStep step, RejectReason reason) {
-        isUsualWait = HeldExpiry.withoutUsualWaits(runtime.venue(), List.of(step), step.due()).isEmpty();
-if (isUsualWait) {
-System.out.println(step.name() + " waits until its last fixing is final");
-} else {
-System.err.println("calx: " + step.name() + " was rejected and will be retried: " + reason.text());
-}
+        isUsualWait = HeldExpiry.withoutUsualWaits(runtime.venue(), List.of(step), step.due())
+                .isEmpty();
+        if (isUsualWait) {
+            System.out.println(step.name() + " waits until its last fixing is final");
+        } else {
+            System.err.println("calx: " + step.name() + " was rejected and will be retried: " + reason.text());
+        }
     }
 
     @Override
@@ -143,6 +144,8 @@ System.err.println("calx: " + step.name() + " was rejected and will be retried: 
 
     @Override
     public void onExpiryHeld(HeldExpiry held) {
-        if (!isUsualWait) { System.err.println("calx: alert: " + held.instrument() + ": " + held.advice()); }
+        if (!isUsualWait) {
+            System.err.println("calx: alert: " + held.instrument() + ": " + held.advice());
+        }
     }
 }

@@ -35,7 +35,7 @@ public final class Listings {
     private final Detail detail;
     private final Map<Integer, InstrumentSpec> waiting = new TreeMap<>();
     private final PayoffCodes payoffCodes = new PayoffCodes();
-    
+
     /** A copy of {@link #live}, or null after a change. It is written under that map's monitor. */
     private volatile List<InstrumentView> liveCopy;
 
@@ -96,7 +96,7 @@ public final class Listings {
         instruments.put(spec.instrumentId(), view);
         byId.put(spec.instrumentId(), view);
         live.put(spec.instrumentId(), view);
-dropLiveCopy();
+        dropLiveCopy();
         bySymbol.put(spec.symbol(), view);
         if (underlying != null) {
             optionsByFuture
@@ -108,7 +108,7 @@ dropLiveCopy();
 
     void expire(InstrumentView instrument, int businessDay, long finalMicros, int fixings) {
         live.remove(instrument.spec.instrumentId());
-dropLiveCopy();
+        dropLiveCopy();
         instrument.expire(businessDay, finalMicros, fixings);
     }
 
@@ -139,7 +139,7 @@ dropLiveCopy();
             return;
         }
         live.remove(instrumentId);
-dropLiveCopy();
+        dropLiveCopy();
         bySymbol.remove(removed.spec.symbol());
         optionsByFuture.remove(instrumentId);
         if (removed.underlying() != null) {
@@ -232,16 +232,20 @@ dropLiveCopy();
     /** Instruments that have not expired. */
     public List<InstrumentView> live() {
         List<InstrumentView> copy = liveCopy;
-if (copy != null) { return copy; }
-synchronized (live) {
-liveCopy = List.copyOf(live.values());
-return liveCopy;
-}
-}
+        if (copy != null) {
+            return copy;
+        }
+        synchronized (live) {
+            liveCopy = List.copyOf(live.values());
+            return liveCopy;
+        }
+    }
 
-private void dropLiveCopy() {
-synchronized (live) { liveCopy = null; }
-}
+    private void dropLiveCopy() {
+        synchronized (live) {
+            liveCopy = null;
+        }
+    }
 
     /** Those of them that can be held, which have marks, risk arrays and settlements: all but spreads. */
     public List<InstrumentView> held() {

@@ -15,7 +15,6 @@ import org.calx.index.ReferencePrices;
 import org.calx.lab.LabException;
 import org.calx.lab.internal.DemoHost;
 import org.calx.lab.internal.market.MarketScenes;
-import org.calx.lab.internal.tour.Stage;
 import org.calx.maker.CalxVenue;
 import org.calx.maker.Decision;
 import org.calx.maker.DecisionLog;
@@ -37,7 +36,7 @@ import org.calx.view.duty.DutyDay;
 public final class DemoMarket implements AutoCloseable {
 
     /** About the time between two turns at the default rate. */
-private static final long IDLE_NS = 5_000_000;
+    private static final long IDLE_NS = 5_000_000;
 
     private static final long LEAVE_TIMEOUT_NS = 10_000_000_000L;
     private static final long MAKER_PACE_NS = 500_000_000;
@@ -297,7 +296,7 @@ private static final long IDLE_NS = 5_000_000;
             work += conductor.doWork(nowNs);
         }
         makerDesk.attend(optionMaker);
-if (conductor.isPriced() && !pace.areTradersResting() && (host == null || host.isUp()) && isUpToDate(clients)) {
+        if (conductor.isPriced() && !pace.areTradersResting() && (host == null || host.isUp()) && isUpToDate(clients)) {
             if (pacer == null) {
                 pacer = new Pacer(config.commandsPerSecond(), nowNs);
             }

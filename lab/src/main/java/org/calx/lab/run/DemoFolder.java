@@ -104,7 +104,8 @@ final class DemoFolder {
     private void convert() throws IOException {
         PrivateFiles.createFolder(venue.keys());
         // A user who starts over may have kept venue.conf for its own settings.
-if (!VenueFolder.isVenue(venue.path()) || !Files.exists(venue.key(VenueSender.OPERATOR.name()))) { Path keys = keysOf(venue.path(), nodes);
+        if (!VenueFolder.isVenue(venue.path()) || !Files.exists(venue.key(VenueSender.OPERATOR.name()))) {
+            Path keys = keysOf(venue.path(), nodes);
             DemoKeys.open(keys);
             adoptKey(keys.resolve("operator.pem"), VenueSender.OPERATOR.name());
             adoptKey(keys.resolve("emergency.pem"), VenueSender.EMERGENCY.name());

@@ -1,6 +1,5 @@
 package org.calx.index.print;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +16,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Reads a log of prints, checks the chain and every signature, and that a signature stands for every line, and gives what stands. */
 public final class PrintLogReader {
@@ -24,15 +24,15 @@ public final class PrintLogReader {
     public record Input(String sha256, Path path) {}
 
     /** Enough for over ten years of daily prints, in about 4 MB. */
-private static final int MAX_VERIFIED_LINES = 16_384;
+    private static final int MAX_VERIFIED_LINES = 16_384;
 
-/**
- * The hash and signature of lines that this process has verified, since a venue reads its whole log after each print. A hash
- * covers all earlier lines, and so the run's key too.
- */
-private static final Set<String> VERIFIED_LINES = ConcurrentHashMap.newKeySet();
+    /**
+     * The hash and signature of lines that this process has verified, since a venue reads its whole log after each print. A hash
+     * covers all earlier lines, and so the run's key too.
+     */
+    private static final Set<String> VERIFIED_LINES = ConcurrentHashMap.newKeySet();
 
-private final List<String> faults = new ArrayList<>();
+    private final List<String> faults = new ArrayList<>();
     private final List<Input> inputs = new ArrayList<>();
     private final Map<String, String> standing = new HashMap<>();
     private final Map<String, String> differences = new HashMap<>();
@@ -108,17 +108,21 @@ private final List<String> faults = new ArrayList<>();
         }
         openLines = 0;
         if (!isSigned(line)) {
-faults.add("line " + line.sequence() + ": the signature is not of key " + publicKey);
-}
-}
+            faults.add("line " + line.sequence() + ": the signature is not of key " + publicKey);
+        }
+    }
 
-private boolean isSigned(PrintLine line) {
-String signedHash = line.hash() + line.signature();
-if (VERIFIED_LINES.contains(signedHash)) { return true; }
-boolean isValid = scheme.isSigned(line, publicKey);
-if (isValid && VERIFIED_LINES.size() < MAX_VERIFIED_LINES) { VERIFIED_LINES.add(signedHash); }
-return isValid;
-}
+    private boolean isSigned(PrintLine line) {
+        String signedHash = line.hash() + line.signature();
+        if (VERIFIED_LINES.contains(signedHash)) {
+            return true;
+        }
+        boolean isValid = scheme.isSigned(line, publicKey);
+        if (isValid && VERIFIED_LINES.size() < MAX_VERIFIED_LINES) {
+            VERIFIED_LINES.add(signedHash);
+        }
+        return isValid;
+    }
 
     /** What is wrong with chain and signatures; empty if nothing is. */
     public List<String> faults() {

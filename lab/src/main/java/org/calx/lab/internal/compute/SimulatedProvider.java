@@ -1,8 +1,8 @@
 package org.calx.lab.internal.compute;
 
-import java.time.Duration;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +36,9 @@ public final class SimulatedProvider implements AutoCloseable {
     private static final BigDecimal MAX_DRIFT = new BigDecimal("0.02");
 
     /** A simulated grade lasts 89 days, so it outlives a renewal that the venue has rejected. */
-private static final long GRADE_INTERVAL_S = Duration.ofDays(28).toSeconds();
+    private static final long GRADE_INTERVAL_S = Duration.ofDays(28).toSeconds();
 
-private static final List<String> FEATURES = List.of(
+    private static final List<String> FEATURES = List.of(
             Drawing.FEATURE,
             Syncing.IMAGE,
             Syncing.ENTRY_POINT,
@@ -58,7 +58,7 @@ private static final List<String> FEATURES = List.of(
     private final SimulatedPorts ports;
     private final Map<String, Price> prices = new HashMap<>();
     private SimulatedCluster cluster;
-private long gradedS;
+    private long gradedS;
 
     /**
      * Creates a provider that joins at its first {@link #follow}.
@@ -88,10 +88,10 @@ private long gradedS;
     public synchronized void follow(Map<String, BigDecimal> indexByModel) {
         if (cluster == null) {
             cluster = join(indexByModel);
-} else if (cluster.lastSync().update().nowS() - gradedS >= GRADE_INTERVAL_S) {
-// Joining again renews the grades. The first cluster stays, because it knows what has been metered.
-join(indexByModel);
-}
+        } else if (cluster.lastSync().update().nowS() - gradedS >= GRADE_INTERVAL_S) {
+            // Joining again renews the grades. The first cluster stays, because it knows what has been metered.
+            join(indexByModel);
+        }
         for (String model : site.models()) {
             Price price = site.price(model, indexByModel.get(model));
             if (!prices.containsKey(model) || hasMoved(prices.get(model).price(), price.price())) {
@@ -119,8 +119,8 @@ join(indexByModel);
         }
         requireAllNodes();
         joined.heartbeat();
-gradedS = joined.lastSync().update().nowS();
-prices.clear();
+        gradedS = joined.lastSync().update().nowS();
+        prices.clear();
         return joined;
     }
 

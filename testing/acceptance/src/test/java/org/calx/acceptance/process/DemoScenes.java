@@ -10,8 +10,9 @@ import tools.jackson.databind.JsonNode;
 
 /** A running demo's tour, as its page uses it. */
 record DemoScenes(Api api) {
-/** The scenes of the six buttons. Those that move prices come last. */
-static final List<String> BUTTONS = List.of("split_order", "informed_flow", "spoofing", "node_failure", "member_default", "index_jump");
+    /** The scenes of the six buttons. Those that move prices come last. */
+    static final List<String> BUTTONS =
+            List.of("split_order", "informed_flow", "spoofing", "node_failure", "member_default", "index_jump");
 
     /** Waits until each of the nine parts has a figure. */
     void awaitFigures() {
@@ -24,11 +25,12 @@ static final List<String> BUTTONS = List.of("split_order", "informed_flow", "spo
     }
 
     /** Waits until the tour offers a scene. */
-void awaitScene(String scene) {
-Poll.slowlyUntil("the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
-}
+    void awaitScene(String scene) {
+        Poll.slowlyUntil(
+                "the scene " + scene, () -> tour().findValuesAsString("scene").contains(scene));
+    }
 
-/** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
+    /** Plays a scene to its end, and returns its run. The page must have a sentence for each of its steps. */
     JsonNode play(String scene) {
         awaitScene(scene);
         api.result("private/calx.start_demo_scene?scene=" + scene);

@@ -1,6 +1,5 @@
 package org.calx.acceptance.process;
 
-import org.calx.testkit.client.Api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,6 +17,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,23 +88,23 @@ class InstalledTest {
 
     @Test
     void opensTheMarketWithTheWholeTourAndTheCheckoutsPage() throws Exception {
-try (Running demo = calx("demo", "--http", "0");
-HttpClient http = HttpClient.newHttpClient()) {
-String url = demo.awaitLine("listening ");
-try (Api api = new Api(url, demo.awaitLine("key "))) {
-DemoScenes tour = new DemoScenes(api);
-DemoScenes.BUTTONS.forEach(tour::awaitScene);
-tour.awaitFigures();
-}
-// The page names its scripts by their content's hash.
-Path built = Launcher.root().resolve("ui/dist/index.html");
-if (Files.exists(built)) {
-assertThat(home.resolve("page/index.html")).hasSameBinaryContentAs(built);
-HttpRequest page = HttpRequest.newBuilder(URI.create(url + "/")).build();
-assertThat(http.send(page, BodyHandlers.ofString()).body()).contains("<html");
-}
-demo.terminate();
-assertThat(demo.exitCode()).as("%s", demo.errors()).isZero();
+        try (Running demo = calx("demo", "--http", "0");
+                HttpClient http = HttpClient.newHttpClient()) {
+            String url = demo.awaitLine("listening ");
+            try (Api api = new Api(url, demo.awaitLine("key "))) {
+                DemoScenes tour = new DemoScenes(api);
+                DemoScenes.BUTTONS.forEach(tour::awaitScene);
+                tour.awaitFigures();
+            }
+            // The page names its scripts by their content's hash.
+            Path built = Launcher.root().resolve("ui/dist/index.html");
+            if (Files.exists(built)) {
+                assertThat(home.resolve("page/index.html")).hasSameBinaryContentAs(built);
+                HttpRequest page = HttpRequest.newBuilder(URI.create(url + "/")).build();
+                assertThat(http.send(page, BodyHandlers.ofString()).body()).contains("<html");
+            }
+            demo.terminate();
+            assertThat(demo.exitCode()).as("%s", demo.errors()).isZero();
             assertThat(demo.output().getLast()).startsWith("Ended: ");
             assertThat(folder.resolve(".local/share/calx/demo/keys.properties")).exists();
         }
