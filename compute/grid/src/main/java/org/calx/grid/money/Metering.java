@@ -78,9 +78,7 @@ public final class Metering {
             List<String> reasons = leases.stream()
                     .flatMap(lease -> apply(cluster, lease, interval, dropped).stream())
                     .toList();
-            if (!leases.isEmpty()) {
-                new LostUsage(grid, grid.clock, grid.runtime, cluster, lostLeases).listUnbilled(leases, interval);
-            }
+
             boolean venuePays = settlement.journal.outageHours().onUsage(cluster, leases, interval);
             if (reasons.size() == leases.size() && !venuePays) {
                 rejected.add(new Rejection(
@@ -90,6 +88,9 @@ public final class Metering {
                 rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
             }
         }
+        report.intervals().stream()
+                .filter(interval -> !places.get(interval.leaseId()).isEmpty())
+                .forEach(interval -> lostUsage(cluster).listUnbilled(places.get(interval.leaseId()), interval));
         places.keySet().stream()
                 .filter(id -> places.get(id).isEmpty())
                 .forEach(id -> lostLeases.onUsage(cluster, id, report));
@@ -107,6 +108,10 @@ public final class Metering {
         return new Outcome(report.intervals().size() - rejected.size(), rejected);
     }
 
+    private LostUsage lostUsage(Cluster cluster) {
+        return new LostUsage(grid, grid.clock, grid.runtime, cluster, lostLeases);
+    }
+
     /** Returns why the interval has no effect, if it has none. If only a part of it is left out, adds why to {@code dropped}. */
     private Optional<String> apply(Cluster cluster, Lease lease, Interval interval, List<String> dropped) {
         if (interval.toS() > grid.nowS() + SKEW_S) {
@@ -119,8 +124,7 @@ public final class Metering {
             if (placement.clusterId == cluster.id
                     && fromS < toS
                     && (placement.nodeName.equals(interval.node())
-                            || new LostUsage(grid, grid.clock, grid.runtime, cluster, lostLeases)
-                                    .countsFor(lease, placement, interval))) {
+                            || lostUsage(cluster).countsFor(lease, placement, interval))) {
                 if (placement.usage.steps.size() > MAX_STEPS) {
                     return Optional.of("the node's usage has changed more than " + MAX_STEPS + " times");
                 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Usage;
@@ -34,7 +35,7 @@ public record LostUsage(
                         .isPresent();
     }
 
-    /** Opens an item if none of a place's leases bills an interval's lost time. */
+    /** Opens an item if none of a place's leases bills an interval's lost time. Call it after the whole report is applied. */
     public void listUnbilled(List<Lease> place, Usage.Interval interval) {
         Lease last = place.getLast();
         if (interval.units() == 0
@@ -53,7 +54,7 @@ public record LostUsage(
                     && !isBilled(place, interval, atS)
                     && lostLeases.mayList(cluster)) {
                 String text =
-                        "cluster %d reports usage until %s, which is not billed because a move or an extension is lost; settle it with the provider"
+                        "cluster %d reports usage until %s, which is not billed because a change of its hours is lost; settle it with the provider"
                                 .formatted(cluster.id, Instant.ofEpochSecond(toS));
                 new OpenItems(transactions.sql())
                         .reportOnce(Difference.of(
@@ -72,8 +73,19 @@ public record LostUsage(
                 .anyMatch(lease -> lease.placements.stream()
                         .anyMatch(placement -> placement.clusterId == cluster.id
                                 && placement.covers(atS)
+                                && placement.draws.stream().allMatch(draw -> isPaid(draw, atS))
                                 && (placement.nodeName.equals(interval.node())
                                         || countsFor(lease, placement, interval))));
+    }
+
+    /** A draw outlasts the lease that should pay for it, if that lease's release was lost. */
+    private boolean isPaid(Draw draw, long atS) {
+        return draw.unitsAt(atS) == 0
+                || lostLeases
+                        .leases()
+                        .find(draw.leaseId())
+                        .filter(source -> source.usedUnitS(atS, atS + 1) > 0)
+                        .isPresent();
     }
 
     private long timeS(long logNs) {

@@ -16,7 +16,9 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -41,6 +43,7 @@ final class Board {
     /** Dealers pay in whole hundred thousands, which last for many orders. */
     private static final int DEPOSIT_SCALE = -5;
 
+    private final Map<String, Instant> lastTearUps = new HashMap<>();
     private World world;
     private PricePath prices;
     private List<JsonNode> listed;
@@ -54,6 +57,16 @@ final class Board {
     /** Whether prices have stayed within the stated stress so far. */
     boolean isWithinStress() {
         return prices.isWithinStress(world.today());
+    }
+
+    /** Lets the operator close a defaulter's position against all opposite holders. */
+    void tearUp(Customer defaulter, String instrument) {
+        lastTearUps.put(instrument, world.now());
+        world.operate("close-out", "tear-up", "--account", defaulter.accountId(), "--instrument", instrument);
+    }
+
+    boolean wasTornUpSince(String instrument, Instant time) {
+        return lastTearUps.getOrDefault(instrument, Instant.MIN).isAfter(time);
     }
 
     String model() {

@@ -46,7 +46,7 @@ final class DefaultDesk implements Check {
     DefaultDesk(World world, Board board) {
         this.world = world;
         this.board = board;
-        estates = new EstateDesk(world);
+        estates = new EstateDesk(world, board);
         random = world.setup().random("defaults");
     }
 
@@ -139,7 +139,7 @@ final class DefaultDesk implements Check {
                         "--discount",
                         3);
             }
-            world.operate("close-out", "tear-up", "--account", id, "--instrument", text(position, Board.NAME));
+            board.tearUp(defaulter, text(position, Board.NAME));
         }
         BigDecimal debt = defaulter.money("equity").negate();
         if (debt.signum() <= 0) {

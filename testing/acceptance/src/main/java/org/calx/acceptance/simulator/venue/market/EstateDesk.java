@@ -14,7 +14,7 @@ import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
 
 /** The operator's handling of defaults towards all creditors. Each must reach its lenders, pay by rank, and end. */
-record EstateDesk(World world) {
+record EstateDesk(World world, Board board) {
     private static final long PATIENCE_S = Duration.ofDays(2).toSeconds();
 
     /** The finance service takes one step a minute. */
@@ -47,14 +47,7 @@ record EstateDesk(World world) {
     private void endPositions(Customer defaulter) {
         defaulter.api().attempt("private/cancel_all", "");
         PrivateDeals.endDeliveries(world, defaulter);
-        Board.positions(defaulter)
-                .forEach(position -> world.operate(
-                        "close-out",
-                        "tear-up",
-                        "--account",
-                        defaulter.accountId(),
-                        "--instrument",
-                        text(position, Board.NAME)));
+        Board.positions(defaulter).forEach(position -> board.tearUp(defaulter, text(position, Board.NAME)));
     }
 
     private void finish(Customer defaulter) {

@@ -20,7 +20,7 @@ import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
 
-/** Customers who pay in what Hedge shows, trade once and never come back. Within the stress, they end at their price. */
+/** Customers who pay in what Hedge shows, trade once and never come back. Within the stress, they end at their price, unless the operator tears up their future. */
 final class Hedgers {
     private static final int MAX_HEDGERS = 4;
     private static final int MAX_LOTS = 120;
@@ -80,6 +80,7 @@ final class Hedgers {
                 hedges.removeIf(hedge -> hedge.customer.hasLeft()
                         || world.incidents().erased(Incident.VENUE, hedge.time)
                         || !board.isWithinStress()
+                        || board.wasTornUpSince(hedge.future, hedge.time)
                         || !goesOn(world, hedge));
             }
         };
