@@ -25,7 +25,7 @@ export type HoldingValue = { name: string; value: Decimal };
 export type Horizon = { steps: number; price: Decimal; low?: Decimal; high?: Decimal; uses_factors: boolean; scored: number; error?: Decimal; last_value_error?: Decimal; factors_error?: Decimal; coverage?: Decimal };
 export type IndexFile = { file_name: string; content: string };
 export type IndexInfo = { product: string; benchmark: string; product_class: "compute" | "power"; currency: string; unit: "gpu_hour" | "mwh" | "core_hour" | "million_tokens"; model?: string; region?: string; method_page: string; fixings: number; last?: LastFixing };
-export type IndexTracking = { product: string; trade_weight?: Decimal; venue?: RentTracking; own?: RentTracking; warning?: "own_rents" | "venue_rents" | "list_prices"; advice?: string; fitting_product?: string };
+export type IndexTracking = { product: string; trade_weight?: Decimal; venue?: RentTracking; own?: RentTracking; warning?: "own_rents" | "venue_rents" | "list_prices"; advice?: string; fitting_product?: string; slope?: SlopeEvidence };
 export type LastFixing = { date: string; price: Decimal; contributors: number; status: "preliminary" | "final" };
 export type MadeThing = { kind: string; id: string; label: string; user_id?: number; key_id?: string; waiting_since?: number };
 export type ModelHedge = { model: string; currency: string; product?: string; gpus: Decimal; price: Decimal; ratio: Decimal; observations: number; explained?: Decimal; basis_risk?: Decimal; basis_stress: Decimal };
@@ -35,6 +35,7 @@ export type PlanAssumption = { model: string; source: string; first_day: string;
 export type PlanQuestion = { topic: string; text: string; taken: string; choices: Array<string> };
 export type PlannedOrder = { product: string; month: string; instrument_name?: string; hours: number; lots: number };
 export type RentTracking = { days: number; rent_change: Decimal; index_change: Decimal; recovered?: Decimal; error: Decimal; poor: boolean };
+export type SlopeEvidence = { yearly_change: Decimal; index_trend?: Decimal; weeks: number; term_trend?: Decimal };
 export type Methods = {
   /** Lists measures of supply, demand and volatility; none until the index has inputs. */ 'public/analytics.get_barometer': { params: Record<string, never>; result: Array<BarometerReading> };
   /** Returns how well an index has followed the venue's rents, and any warning for hedgers. */ 'public/analytics.get_tracking': { params: { product: string }; result: IndexTracking };

@@ -20,6 +20,7 @@ export type EntryPage = { entries: Array<DealEntry>; next_before_id?: number };
 export type EntryPocket = { account_id: number; name: string; deal?: string };
 export type EstateClaim = { rank: number; kind: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages" | "unit_loan"; id?: number; holder?: number; unpaid: Decimal; dividend: Decimal };
 export type FundDay = { date: string; nav: Decimal; benchmark: Decimal };
+export type FundOrder = { id: number; symbol: string; amount: Decimal };
 export type FundView = { id: number; symbol: string; product: string; leverage: number; fee: Decimal; dealing_fee: Decimal; nav: Decimal; units: number; tracking_difference: Decimal; positions: Record<string, number>; history: Array<FundDay> };
 export type Holding = { symbol: string; units: number; redeeming: number; investing: Decimal; owed: Decimal };
 export type Info = { agent_id: number; currency: string };
@@ -45,7 +46,7 @@ export type PoolView = { id: number; sponsor: number; loan_ids: Array<number>; t
 export type ReceivableQuote = { buyer_rating: string; shortfall_share: Decimal; days: number; rate: Decimal; price: Decimal };
 export type ReceivableTerms = { delivery_id: number; face: Decimal };
 export type ReceivableView = { id: number; state: "pending" | "offered" | "active" | "ended" | "cancelled"; seller: number; investor?: number; terms: ReceivableTerms; quote: ReceivableQuote; price: Decimal; collected: Decimal; arrears: Decimal; written_off: Decimal };
-export type RegisteredClaim = { rank: number; kind: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages" | "unit_loan"; id?: number; in_force: boolean; holder?: number; pool_id?: number; title_ids: Array<number>; amount?: Decimal; end_s?: number };
+export type RegisteredClaim = { rank: number; kind: "prepaid_hours" | "contracted_hours" | "delivery_bond" | "sold_rent" | "pledged_rent" | "loan" | "contract_security" | "clearing" | "damages" | "unit_loan"; id?: number; in_force: boolean; holder?: number; pool_id?: number; title_ids: Array<number>; amount?: Decimal; end_s?: number; since_s?: number; index?: string };
 export type ResidualPut = { index: string; gpus: number; strike: Decimal; expiry: string };
 export type SignedContract = { statement: string; signature: string };
 export type SignedLease = { statement: string; signature: string };
@@ -90,6 +91,7 @@ export type Methods = {
   /** Lists all investor reports of a pool, oldest first. */ 'private/finance.get_pool_reports': { params: { id: number }; result: Array<PoolReport> };
   /** Moves loans into a pool, and gives the caller the units of its tranches. */ 'private/finance.create_pool': { params: { request_id: string; loan_ids: Array<number>; terms: PoolTerms }; result: PoolView };
   /** Lists the funds with their NAV, futures and tracking difference. */ 'public/finance.get_funds': { params: Record<string, never>; result: Array<FundView> };
+  /** Lists the account's orders for new units that wait for the next NAV. */ 'private/finance.get_fund_orders': { params: Record<string, never>; result: Array<FundOrder> };
   /** Buys new units of a fund at the next settlement's NAV, corrected by the result of the trades for them. */ 'private/finance.create_units': { params: { request_id: string; symbol: string; amount: Decimal | number }; result: FundView };
   /** Redeems units of a fund at the next settlement's NAV, corrected by the result of the trades for them. */ 'private/finance.redeem_units': { params: { request_id: string; symbol: string; units: number }; result: FundView };
   /** Lists the account's units of funds and tranches. */ 'private/finance.get_holdings': { params: Record<string, never>; result: Array<Holding> };

@@ -246,6 +246,7 @@ export type Methods = {
   /** Returns the commission on new rentals and resales. */ 'public/grid.get_commission': { params: Record<string, never>; result: CommissionRate };
   /** Numbers a finished month's invoices, credit note and payout statement. */ 'private/grid.issue_papers': { params: { month: string; buyer: Party; correct?: boolean; language?: "en" | "zh" }; result: Array<Paper> };
   /** Lists the VAT that waits to be set off against providers' next payments. */ 'private/grid.get_provider_tax': { params: Record<string, never>; result: Array<OwedTax> };
+  /** Records VAT that the venue pays a provider by bank, so that it is not set off too. */ 'private/grid.record_provider_tax': { params: { account_id: number; amount: Decimal | number; reference: string }; result: OwedTax };
   /** Returns the tax and the cost of leaving for an amount that the caller names, such as a bid. */ 'private/grid.get_whole_price': { params: { kind: "hourly" | "job" | "lease" | "contract" | "disk"; total: Decimal | number; provider?: string; start_s?: number; end_s?: number }; result: WholePrice };
   /** Returns what a lease has been billed, by kind. */ 'private/grid.get_lease_charges': { params: { lease_id: number }; result: LeaseCharges };
   /** Signs a month's bill with its hours and prices hidden, for a proof to a third party. */ 'private/grid.get_usage_statement': { params: { month: string; challenge: string }; result: CommittedUsage };

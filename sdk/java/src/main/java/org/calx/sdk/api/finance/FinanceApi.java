@@ -226,6 +226,11 @@ public final class FinanceApi {
         return Request.of("public/finance.get_funds", new TypeReference<List<FundView>>() {});
     }
 
+    /** Lists the account's orders for new units that wait for the next NAV. */
+    public static Request<List<FundOrder>> getFundOrders() {
+        return Request.of("private/finance.get_fund_orders", new TypeReference<List<FundOrder>>() {});
+    }
+
     /** Buys new units of a fund at the next settlement's NAV, corrected by the result of the trades for them. */
     public static Request<FundView> createUnits(String requestId, String symbol, BigDecimal amount) {
         return Request.of("private/finance.create_units", FundView.class)

@@ -332,6 +332,14 @@ public final class GridApi {
         return Request.of("private/grid.get_provider_tax", new TypeReference<List<OwedTax>>() {});
     }
 
+    /** Records VAT that the venue pays a provider by bank, so that it is not set off too. */
+    public static Request<OwedTax> recordProviderTax(long accountId, BigDecimal amount, String reference) {
+        return Request.of("private/grid.record_provider_tax", OwedTax.class)
+                .with("account_id", accountId)
+                .with("amount", amount)
+                .with("reference", reference);
+    }
+
     /** Returns the tax and the cost of leaving for an amount that the caller names, such as a bid. Optional: provider, start_s, end_s. */
     public static Request<WholePrice> getWholePrice(String kind, BigDecimal total) {
         return Request.of("private/grid.get_whole_price", WholePrice.class)
