@@ -63,7 +63,18 @@ class LostRenewalsTest extends InstanceTestBase {
         loseFourHours(id, () -> {});
 
         assertThat(market.lease(ALICE, id).state()).isEqualTo(LeaseState.RUNNING);
-        assertThat(items().toString()).contains("an extension is lost");
+        assertThat(items().toString()).contains("a change of its hours is lost");
+    }
+
+    @Test
+    void hoursDrawnFromALeaseWhoseReleaseIsLostAreAnItem() throws IOException {
+        host.features.add(Drawing.RESIZE);
+        long hoursId = market.rent(ALICE, h100(1, 10, Tier.STANDARD)).leaseId();
+        host.tick();
+        long id = create().leaseId().orElseThrow();
+        loseFourHours(id, () -> market.act(ALICE, "release", Map.of("lease_id", hoursId)));
+
+        assertThat(items().toString()).contains("a change of its hours is lost");
     }
 
     @Test
