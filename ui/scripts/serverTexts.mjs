@@ -35,7 +35,8 @@ const IS_ERROR = /(^|\.)(because|invalid|ofParam|require\w*|RpcException|note|Re
 const IS_NOT_SHOWN =
   /^@|MethodSpec|(^|\.)(log|example|ApiError|releasedAs|compile|Illegal\w+|\w*IOException|index|query|command)$/;
 const IS_PROSE = /[a-z]{2}[,:;]? | [a-z]{2}/;
-const IS_SQL = /\b(SELECT|UPDATE|DELETE|INSERT|CREATE|ALTER|WHERE|ORDER|AND|NULL|IN|DESC|TEXT|INTEGER)\b|[=<>] [?'\d]/;
+const IS_SQL =
+  /\b(SELECT|UPDATE|DELETE|INSERT|CREATE|ALTER|WHERE|ORDER|AND|NULL|IN|DESC|TEXT|INTEGER|COALESCE)\b|[=<>] [?'\d]/;
 
 function* patternsOf(module, allOf) {
   const folder = join(ROOT, module, module.includes('/src/') ? '' : 'src/main/java');
