@@ -119,7 +119,8 @@ run_exchange() {
       tuning=$venue_options
       ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tuning="$tuning -XX:+UseTransparentHugePages"
       ;;
-    demo) tuning=$venue_options ;;
+    # Without a limit, the young generation grows to a third of the heap, which the demo does not need.
+    demo) tuning="$venue_options -XX:MaxNewSize=96m" ;;
     *) tuning= ;;
   esac
   # The heap that calx init has written. If this guess is wrong, or needs another collector, the command starts again with the right one.
