@@ -70,7 +70,10 @@ final class Commit {
         if (staysWithOwner && (type == GridEntryType.RELEASE || type == GridEntryType.FUNDING)) {
             return;
         }
-        String part = Set.of(COMMISSION, TAX, SOLD_RENT, OUTAGE).contains(leg.purpose()) ? leg.purpose() : OWN;
+        // A collection keeps the purpose of its debt, but is one payment and no divided sale.
+        boolean isPart = type != GridEntryType.DEBT_PAYMENT
+                && Set.of(COMMISSION, TAX, SOLD_RENT, OUTAGE).contains(leg.purpose());
+        String part = isPart ? leg.purpose() : OWN;
         Route route = new Route(
                 type, entry.deal(), part, payerId(entry.deal(), leg.from()), store.ownerId(entry.deal(), leg.to()));
         postedMicros.merge(route, leg.micros(), Long::sum);
