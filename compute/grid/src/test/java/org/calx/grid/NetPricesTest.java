@@ -1,6 +1,7 @@
 package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.BOB;
 import static org.calx.grid.Market.HOUR;
@@ -22,10 +23,15 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderTerms;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.client.SimulatedCluster;
+import org.calx.grid.internal.api.ContractApi.AcceptAnswer;
+import org.calx.grid.internal.api.ContractApi.AnswerTender;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.FirmContractView;
 import org.calx.grid.internal.service.GridService;
+import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.money.LeaseFacts;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Usage;
 import org.calx.service.internal.tax.BillingDetails;
 import org.calx.service.method.ApiJson;
@@ -138,6 +144,89 @@ class NetPricesTest extends ContractTestBase {
         assertThat(ApiJson.MAPPER.readTree(facts).get("earned_micros").asLong())
                 .as("a buyer of the rent is owed them beside the fee of 320")
                 .isEqualTo(400_000_000L);
+    }
+
+    /** The index rises by 1.00, and so does the price with VAT. */
+    @Test
+    void aContractOfAnEarlierReleaseIsReplacedAtWholePrices() {
+        fix("2.00");
+        sign(2, ContractPricing.FIXED, "2.38");
+        ((GridService) market.grid.service).transact(grid -> {
+            FirmContract stored = grid.changed(grid.contracts.get(contractId));
+            stored.taxBps = null;
+            stored.basisMicros = 380_000L;
+            grid.leases.open().forEach(lease -> grid.changed(lease).includeTax(null));
+            return null;
+        });
+        long tenderId = testDamagesOf(SELLER, "3.00");
+        market.cluster(RIVAL, 1, "2.38", 0);
+        long answerId = answer(RIVAL, tenderId, "3.38");
+        passUntil(market.nowS + 3 * DAY);
+
+        assertThat(replace(ALICE, tenderId, answerId)).isZero();
+        assertThat(market.held(RIVAL)).as("only 30 % of 5,376 hours at 3.38").isEqualByComparingTo("5451.264");
+    }
+
+    /** An Italian consumer's 1.22 is 1.00 net, and a German's 1.2138 is 1.02. */
+    @Test
+    void theBestReplacementIsTheBestWithoutTax() {
+        register(BOB, "IT", null);
+        fix("2.00");
+        sign(2, ContractPricing.FIXED, "2.38");
+        long tenderId = testDamagesOf(ALICE, "1.00");
+        bid(BOB, tenderId, "1.22");
+        bid(RIVAL, tenderId, "1.2138");
+        passUntil(market.nowS + 3 * DAY);
+
+        assertThatThrownBy(() -> replace(SELLER, tenderId, 1)).hasMessageContaining("only its best answer");
+        assertThat(market.call(SELLER, "get_tenders", Map.of(), JsonNode.class).findValuesAsString("answer_id"))
+                .containsExactly("2", "1");
+        assertThat(replace(SELLER, tenderId, 2)).as("5,376 hours at 0.02").isEqualByComparingTo("-107.52");
+    }
+
+    @Test
+    void aListedPriceFollowsANewRateUntilItIsChanged() throws IOException {
+        listSpot("1.19");
+        raiseRate();
+        passUntil(START_S);
+
+        assertThat(listSpot("1.19")).as("an agent repeats its prices").isEqualByComparingTo("1.25");
+        assertThat(listSpot("1.00")).isEqualByComparingTo("1.00");
+    }
+
+    /** Sets the spot price, and returns what a buyer is quoted. */
+    private BigDecimal listSpot(String spot) {
+        Price price = new Price("H100", new BigDecimal("2.50"), false, Optional.of(new BigDecimal(spot)), 0);
+        cluster.offer(0, GradeClass.A, BigDecimal.ONE, price);
+        return market.call(ALICE, "get_own_quote", Market.h100(8, 1, Tier.SPOT), Quoted.Quote.class)
+                .quote()
+                .price();
+    }
+
+    /** Lets a party miss the call after a fixing, and returns the number of the replacement tender. */
+    private long testDamagesOf(int defaulter, String fixing) {
+        market.allow(defaulter, 0);
+        fix(fixing);
+        passUntil(START_S + 3 * DAY);
+        act(defaulter == ALICE ? SELLER : ALICE, "terminate_contract");
+        market.allow(defaulter, 5_000_000);
+        return act(ALICE, "test_damages").replacement().orElseThrow().tenderId().orElseThrow();
+    }
+
+    private void bid(int buyer, long tenderId, String price) {
+        market.call(
+                buyer,
+                "answer_tender",
+                new AnswerTender(tenderId, Optional.of(new BigDecimal(price)), true),
+                JsonNode.class);
+    }
+
+    /** Signs a replacement, and returns the correction of the damages. */
+    private BigDecimal replace(int injured, long tenderId, long answerId) {
+        market.call(injured, "accept_answer", new AcceptAnswer(tenderId, answerId), JsonNode.class);
+        market.work();
+        market.pass(60);
+        return contract().replacement().orElseThrow().correction().orElseThrow();
     }
 
     private void raiseRate() throws IOException {

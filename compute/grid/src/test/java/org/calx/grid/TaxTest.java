@@ -357,6 +357,9 @@ class TaxTest extends TaxTestBase {
         assertThat(payTax("first")).isEqualByComparingTo("0.128");
         assertThat(payTax("first")).isEqualByComparingTo("0.128");
         assertThatThrownBy(() -> payTax("second")).hasMessageContaining("at most 0.128");
+        assertThatThrownBy(() -> market.unlisted(
+                        "record_provider_tax", Map.of("account_id", SELLER, "amount", 0.12, "reference", "first")))
+                .hasMessageContaining("already used");
     }
 
     private BigDecimal payTax(String reference) {

@@ -134,6 +134,16 @@ class PledgedHoursTest extends VenueTestBase {
     }
 
     @Test
+    void aLongJobNeedsRoomLikeARental() {
+        String job = "'command': 'train', 'resources': {'model': 'H100', 'gpus': 8, 'hours': 1000}";
+        list(0, "0.01");
+        assertThatThrownBy(() -> grid(CUSTOMER, "submit_job", job)).hasMessageContaining("no cluster");
+
+        list(0, "2.20");
+        assertThat(grid(CUSTOMER, "submit_job", job).has("lease_id")).isTrue();
+    }
+
+    @Test
     void cheapHoursGoToAFreeNodeAndDoNotMoveBack() {
         list(1, "0.01");
         JsonNode leaseId = rent(venue.nowS, 2_000).get("lease_id");

@@ -43,7 +43,7 @@ public final class Pricing {
             throw GridErrors.LIMIT_REACHED.because("a cluster prices at most " + Registry.MAX_MODELS + " models");
         }
         Price old = grid.changed(cluster).prices.put(model, price);
-        if (old != null && old.price().compareTo(price.price()) != 0) {
+        if (old != null && !hasSameAmounts(old, price)) {
             cluster.priceTaxBps.remove(model);
         }
         if (venueRate().bps() > 0) {
@@ -51,6 +51,14 @@ public final class Pricing {
         }
         cluster.pool(model).pricedS = 0;
         return price;
+    }
+
+    private static boolean hasSameAmounts(Price old, Price price) {
+        return old.price().compareTo(price.price()) == 0
+                && old.spotPrice()
+                                .orElse(old.price())
+                                .compareTo(price.spotPrice().orElse(price.price()))
+                        == 0;
     }
 
     /** The price of a model that the cluster offers. */

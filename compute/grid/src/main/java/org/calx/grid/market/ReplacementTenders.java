@@ -1,6 +1,7 @@
 package org.calx.grid.market;
 
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -148,10 +149,18 @@ record ReplacementTenders(
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " tests damages, and can be signed from "
                     + Instant.ofEpochSecond(tender.answersEndS()));
         }
-        if (tender.answers.stream().anyMatch(other -> tender.bestFirst().compare(other, answer) < 0)) {
+        if (tender.answers.stream().anyMatch(other -> lowestDamagesFirst(tender).compare(other, answer) < 0)) {
             throw GridErrors.WRONG_STATE.because(
                     "tender " + tender.id + " tests damages, so only its best answer can be signed");
         }
+    }
+
+    /** Compares net prices, since each answer can include another rate of VAT. */
+    Comparator<Tender.Answer> lowestDamagesFirst(Tender tender) {
+        return Comparator.comparingLong(answer -> sign(tender)
+                * tenders.draft(tender, answer)
+                        .map(FirmContract::netPriceMicros)
+                        .orElse(answer.priceMicros()));
     }
 
     /** A price that beats the old replacement price keeps that basis. Otherwise its maker could walk away from it for nothing. */

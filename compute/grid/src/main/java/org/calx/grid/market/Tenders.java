@@ -3,6 +3,7 @@ package org.calx.grid.market;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -157,6 +158,13 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 || find(tender, answer, meanPriceMicros(tender, answer)).isPresent();
     }
 
+    /** Orders answers from the best for the tender's owner; a replacement's by net price. Internal: not a supported API. */
+    public Comparator<Tender.Answer> bestFirst(Tender tender) {
+        return tender.replacedId == 0
+                ? Comparator.comparingLong(Tender.Answer::priceMicros)
+                : replacements().lowestDamagesFirst(tender);
+    }
+
     /** Whether nothing on the answering side, and no lack of machines, stands in the way of signing. */
     boolean canBeSigned(Tender tender, Tender.Answer answer) {
         Optional<FirmContract> draft = draft(tender, answer);
@@ -283,9 +291,11 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                 contract.accountId,
                 tender.terms.startS(),
                 want(tender).toS());
-        contract.taxBps = rate.bps();
+        // A price that includes any rate of VAT can be compared only with another such price.
+        boolean isNet = replaced.map(old -> old.taxBps != null).orElse(true);
+        contract.taxBps = isNet ? rate.bps() : null;
         // A buyer's answer is its limit, so only a provider's is raised to the buyer's rate.
-        contract.priceMicros = isFixed && !tender.isSale
+        contract.priceMicros = isNet && isFixed && !tender.isSale
                 ? rates.listed(providerId).convertMicros(answer.priceMicros(), rate)
                 : answer.priceMicros();
         for (int index = 0; index < tender.terms.months(); index++) {

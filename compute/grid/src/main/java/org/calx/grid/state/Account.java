@@ -42,8 +42,8 @@ public final class Account extends Document {
     /** When an operator must pay what is left of {@link #outageDueMicros}. */
     public long outageDueS;
 
-    /** The references of the bank transfers with which the venue has paid it VAT. */
-    public Set<String> taxTransfers = new TreeSet<>();
+    /** The VAT that the venue has paid it by bank, by each transfer's reference. */
+    public Map<String, Long> taxTransfersMicros = new TreeMap<>();
 
     /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
     public boolean hasContractClaims;

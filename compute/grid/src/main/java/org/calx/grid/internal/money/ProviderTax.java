@@ -44,13 +44,14 @@ public record ProviderTax(
     /**
      * Stops setting off tax that the operator pays by bank, and returns what is left. The books take the payment from the bank's statement.
      *
-     * @throws ApiException if the venue does not owe that much
+     * @throws ApiException if the venue does not owe that much, or the reference was used for another amount
      */
     public OwedTax record(TaxTransfer transfer) {
         int providerId = transfer.accountId();
         Account provider = customers.accounts().get(providerId);
-        if (provider == null || !provider.taxTransfers.contains(transfer.reference())) {
-            long micros = Amounts.micros("amount", transfer.amount());
+        long micros = Amounts.micros("amount", transfer.amount());
+        Long recordedMicros = provider == null ? null : provider.taxTransfersMicros.get(transfer.reference());
+        if (recordedMicros == null) {
             long owedMicros = Math.max(0, -dueMicros(providerId));
             if (micros == 0) {
                 throw ApiException.invalid("amount", "must be above 0");
@@ -58,8 +59,13 @@ public record ProviderTax(
             if (micros > owedMicros) {
                 throw ApiException.invalid("amount", "must be at most " + Amounts.decimal(owedMicros));
             }
-            transactions.changed(customers.account(providerId)).taxTransfers.add(transfer.reference());
+            transactions
+                    .changed(customers.account(providerId))
+                    .taxTransfersMicros
+                    .put(transfer.reference(), micros);
             add(providerId, micros);
+        } else if (recordedMicros != micros) {
+            throw ApiException.invalid("reference", "was already used with other parameters");
         }
         return new OwedTax(providerId, Amounts.decimal(-dueMicros(providerId)));
     }

@@ -1,7 +1,6 @@
 package org.calx.grid.internal.state;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.calx.grid.internal.api.ContractApi.TenderTerms;
 import org.calx.grid.state.Document;
@@ -53,11 +52,6 @@ public final class Tender extends Document {
     /** Who would provide. */
     public int providerId(int answeringId) {
         return isSale ? accountId : answeringId;
-    }
-
-    /** Orders answers from the best for its owner. */
-    public Comparator<Answer> bestFirst() {
-        return Comparator.comparingLong(answer -> isSale ? -answer.priceMicros() : answer.priceMicros());
     }
 
     /** When a replacement tender stops taking answers, and can be signed. */

@@ -43,7 +43,7 @@ public record ContractViews(
         boolean isOwn = tender.accountId == accountId;
         List<TenderAnswer> answers = tender.answers.stream()
                 .filter(answer -> answer.providerId() == accountId || isOwn && tenders.isShown(tender, answer))
-                .sorted(tender.bestFirst())
+                .sorted(tenders.bestFirst(tender))
                 .flatMap(answer ->
                         tenders.draft(tender, answer).map(draft -> answer(accountId, answer.id(), draft)).stream())
                 .toList();

@@ -95,7 +95,7 @@ public final class TaxArea implements Area {
                                 "'account_id': %s, 'amount': %s, 'reference': '%s'",
                                 owed.get("account_id"),
                                 owed.get("amount"),
-                                turn.world().today());
+                                turn.world().today() + " " + owed.get("amount"));
             }
         }
     }
