@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
@@ -310,6 +311,25 @@ class TaxTest extends TaxTestBase {
                 .containsEntry("Liabilities:Tax:Output", -6.08)
                 .containsEntry("Income:Rent", -32.0)
                 .doesNotContainKeys("Income:Commissions", "Assets:UnsettledRent");
+    }
+
+    /** Each charge returns the VAT that is held of a foreign business. */
+    @Test
+    void taxThatWasReturnedInALostTimeDoesNotEndTheLease() throws IOException {
+        open("principal");
+        register(BOB, "FR", FRENCH);
+        market.rent(BOB, h100(8, 24, Tier.STANDARD));
+        market.pass(60);
+        market.loseCommitsOf(() -> IntStream.range(0, 16).forEach(_ -> market.pass(HOUR)));
+
+        assertThat(market.unlisted("get_open_items", Map.of())).isNotEmpty();
+        market.unlisted("get_open_items", Map.of())
+                .forEach(item -> market.unlisted(
+                        "decide_open_item", Map.of("item_id", item.get("item_id"), "decision", "book")));
+        market.pass(60);
+
+        assertThat(market.as(Caller.account(BOB, "key")).list("private/grid.get_live_leases", Map.of(), Object.class))
+                .hasSize(1);
     }
 
     /** Each buyer pays 32 net. */

@@ -54,6 +54,9 @@ public final class GridRecovery implements DealHooks {
     /** An instance may be recorded as running for this long after a loss, before its agent has been heard. */
     private static final long SHOWN_SLACK_S = 3_600;
 
+    /** The fee and the refund of one release reach the log within this time. */
+    private static final long PAYMENT_LAG_S = 60;
+
     private final Grid grid;
     private final Leases leases;
     private final Settlement settlement;
@@ -254,25 +257,46 @@ public final class GridRecovery implements DealHooks {
                 .map(Lease.class::cast)
                 .findFirst()
                 .filter(lease -> lease.isLive() && lease.jobs.isEmpty() && lease.origin == Lease.Origin.RENT)
-                .ifPresent(lease -> {
-                    List<CashCommand> buyers = moves.stream()
-                            .map(LostMove::cash)
-                            .filter(cash -> cash.accountId() == lease.accountId)
-                            .toList();
-                    long heldMicros = lease.heldMicros
-                            + buyers.stream()
-                                    .mapToLong(cash -> cash.isHold() ? cash.micros() : -cash.micros())
-                                    .sum();
-                    if (buyers.stream().anyMatch(CashCommand::isRelease)
-                            && heldMicros >= 0
-                            && heldMicros
-                                    <= lease.valueMicros(
-                                                    lease.settledS, Math.clamp(grid.nowS(), lease.settledS, lease.endS))
-                                            + lease.paidMicros.size()) {
-                        leases.end(lease, "it was released before the venue lost data");
-                    }
-                });
+                .filter(lease -> wasReleased(
+                        lease,
+                        moves.stream()
+                                .filter(move -> move.cash().accountId() == lease.accountId)
+                                .toList()))
+                .ifPresent(lease -> leases.end(lease, "it was released before the venue lost data"));
         return lostLease(sql, key).map(lost -> lostRent.book(lost, moves)).orElse(List.of());
+    }
+
+    /** A charge also returns cash, such as tax that was held and is not due. Only a release takes the rent of all coming hours. */
+    private boolean wasReleased(Lease lease, List<LostMove> buyersMoves) {
+        long heldMicros = lease.heldMicros - outflowMicros(buyersMoves.stream());
+        long nowS = Math.clamp(grid.nowS(), lease.settledS, lease.endS);
+        if (heldMicros < 0 || heldMicros > lease.valueMicros(lease.settledS, nowS) + lease.paidMicros.size()) {
+            return false;
+        }
+        boolean lacksComingRent = heldMicros < lease.valueMicros(nowS, lease.endS);
+        return buyersMoves.stream()
+                .filter(move -> move.cash().isRelease())
+                .anyMatch(release -> lacksComingRent || takesRemainingRent(lease, timeS(release), buyersMoves));
+    }
+
+    private boolean takesRemainingRent(Lease lease, long atS, List<LostMove> buyersMoves) {
+        long takenMicros = outflowMicros(buyersMoves.stream()
+                .filter(move -> !move.cash().isHold() && Math.abs(timeS(move) - atS) <= PAYMENT_LAG_S));
+        return takenMicros
+                >= lease.valueMicros(Math.clamp(atS + PAYMENT_LAG_S, lease.settledS, lease.endS), lease.endS);
+    }
+
+    private static long outflowMicros(Stream<LostMove> moves) {
+        return moves.map(LostMove::cash)
+                .mapToLong(cash -> cash.isHold() ? -cash.micros() : cash.micros())
+                .sum();
+    }
+
+    private long timeS(LostMove move) {
+        return TimeUnit.NANOSECONDS.toSeconds(
+                grid.clock.followsVenueClock()
+                        ? grid.runtime.venue().venue().venueTimeNs(move.timeNs())
+                        : move.timeNs());
     }
 
     @Override

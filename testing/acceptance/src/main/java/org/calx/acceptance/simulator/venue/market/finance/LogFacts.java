@@ -144,7 +144,10 @@ final class LogFacts {
 
     /** Returns whether a single creditor could collect something from an account. */
     boolean canPay(long accountId) {
-        return !isDeclared(accountId) && collectableMicros(accountId) > 0;
+        // A loan is also rebuilt if a restore has lost its borrower's account.
+        return mirror.accounts().find((int) accountId).isPresent()
+                && !isDeclared(accountId)
+                && collectableMicros(accountId) > 0;
     }
 
     long lastSettledDay() {
