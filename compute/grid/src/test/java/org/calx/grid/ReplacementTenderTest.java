@@ -30,9 +30,19 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ReplacementTenderTest extends ContractTestBase {
     private long tenderId;
 
-    private void terminate(int defaulter) {
+    private void signUnder(boolean isGainForCreditors) {
         fix("2.50");
         sign(24, ContractPricing.FIXED, "2.50");
+        Grid grid = ((GridService) market.grid.service).grid;
+        grid.transact(() -> grid.changed(grid.contracts.get(contractId)).isGainForCreditors = isGainForCreditors);
+    }
+
+    private void terminate(int defaulter) {
+        terminate(defaulter, true);
+    }
+
+    private void terminate(int defaulter, boolean isGainForCreditors) {
+        signUnder(isGainForCreditors);
         assertThatThrownBy(() -> act(ALICE, "test_damages"))
                 .hasMessageContaining("only a contract that was terminated");
         market.allow(defaulter, 0);
@@ -186,16 +196,71 @@ class ReplacementTenderTest extends ContractTestBase {
     @ParameterizedTest
     @CsvSource({"true, 0", "false, 127680"})
     void aBuyerThatStopsAfterARiseGetsItsGainOnlyUnderTheOldTerms(boolean isGainForCreditors, String expected) {
-        fix("2.50");
-        sign(24, ContractPricing.FIXED, "2.50");
-        Grid grid = ((GridService) market.grid.service).grid;
-        grid.transact(() -> grid.changed(grid.contracts.get(contractId)).isGainForCreditors = isGainForCreditors);
+        signUnder(isGainForCreditors);
         fix("3.50");
         market.allow(ALICE, 0);
         passUntil(() -> contract().defaulter().isPresent());
 
         assertThat(contract().defaulter()).isPresent();
         assertThat(contract().damages()).isEqualByComparingTo(expected);
+    }
+
+    @Test
+    void aMonthThatTheReplacementLeavesOutKeepsItsDamages() {
+        fix("2.50");
+        sign(24, ContractPricing.FIXED, "2.50");
+        fix("1.50");
+passDays(1);
+market.allow(ALICE, 0);
+        passUntil(() -> contract().defaulter().isPresent());
+        ask(ALICE);
+        market.call(
+                BOB,
+                "answer_tender",
+                new AnswerTender(tenderId, Optional.of(new BigDecimal("1.80")), true),
+                TenderView.class);
+        passDays(3);
+        take(SELLER, 1);
+
+        assertThat(correction())
+                .as("0.30 on 134,400 hours, less the second month's 5,376")
+                .isEqualByComparingTo("-38707.20");
+    }
+
+    private void askUnderTheOldTerms() {
+        terminate(SELLER, false);
+// The last delivered hours are paid meanwhile.
+passDays(2);
+        ask(SELLER);
+    }
+
+    @Test
+    void underTheOldTermsAnUnsignedAnswerBringsARefundFromTheDeposit() {
+        askUnderTheOldTerms();
+        market.allow(ALICE, 0);
+        answer(SELLER, tenderId, "2.50");
+        answer(RIVAL, tenderId, "3.30");
+        BigDecimal before = gain(SELLER);
+        passDays(6);
+
+        assertThat(gain(SELLER).subtract(before)).isEqualByComparingTo("26880");
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 9.00, 13440", "false, 9.00, 0", "true, 3.50, 0"})
+    void underTheOldTermsARiseNeedsARivalAndTheDefaulterCanUnderbid(
+            boolean hasRival, String ownPrice, String expected) {
+        askUnderTheOldTerms();
+        long best = answer(RIVAL, tenderId, "3.60");
+        answer(SELLER, tenderId, ownPrice);
+        if (hasRival) {
+            answer(BOB, tenderId, "6.00");
+        }
+        passDays(3);
+        take(ALICE, best);
+
+        assertThat(correction()).isEqualByComparingTo(expected);
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.internal.standing.ClaimsApi.ClaimKind;
 import org.calx.finance.internal.standing.ClaimsApi.DefaultStage;
 import org.calx.finance.internal.standing.ClaimsApi.DefaultView;
+import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
@@ -218,19 +219,75 @@ class OneDefaultTest extends VenueTestBase {
     }
 
     @Test
-    void aContractThatCountsAsMarginPaysOnlyTheDebtToTheClearingHouse() {
+    void theHouseCarriesAHedgedBuyersGainThatNoReplacementConfirms() {
         venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
+        venue.done(venue.operator.setHouseCapital(Currency.USD, 50_000 * Currency.MICROS));
         venue.order(MAKER, FEBRUARY, Side.BUY, 250, 300);
         venue.order(CUSTOMER, FEBRUARY, Side.SELL, 250, 300);
         venue.drain(CUSTOMER, 70_000);
         fix(350);
         declare(CUSTOMER, false);
+        venue.done(venue.operator.tearUp(CUSTOMER, FEBRUARY));
+        venue.done(venue.operator.closeDefault(CUSTOMER, Currency.USD, 0));
+venue.work();
 
-        assertThat(contract().get("damages").decimalValue())
-                .as("219,000, less 70,000 and the deposit of 100,800")
-                .isEqualByComparingTo("48200");
-        assertThat(venue.mirror.accounts().get(CUSTOMER).equityMicros(Currency.USD))
-                .isZero();
+        assertThat(contract().get("damages").decimalValue()).isZero();
+        assertThat(venue.mirror.accounts().houseCapitalMicros(Currency.USD))
+                .as("it has paid 219,000, less 70,000 and the deposit of 100,800")
+                .isEqualTo(1_800 * Currency.MICROS);
+    }
+
+    /** The contract counts as margin for futures that lose 730 a lot. */
+    private void loseOnFutures(long lots, long cash) {
+        venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
+        venue.order(MAKER, FEBRUARY, Side.SELL, 250, lots);
+        venue.order(BORROWER, FEBRUARY, Side.BUY, 250, lots);
+        venue.drain(BORROWER, cash);
+        fix(150);
+    }
+
+    private void switchOff() {
+        venue.cluster.set("n1", NodeState.FAILED);
+        venue.cluster.set("n2", NodeState.FAILED);
+        days(6);
+        assertThat(contract().get("defaulter").asString()).isEqualTo("provider");
+    }
+
+    /** After cash and deposit, the debts are 1,000 and 139,736. The fall on the 134,400 hours is 1.00. */
+    @ParameterizedTest
+    @CsvSource({"300, 112736, 1000.0704, 2.492559", "500, 120000, 134400, 1.50"})
+    void theRentFallsOnlyByWhatTheBuyerPrepaysToTheClearingHouse(long lots, long cash, String prepaid, String price) {
+        loseOnFutures(lots, cash);
+        declare(BORROWER, false);
+
+        assertThat(contract().get("damages").decimalValue()).isEqualByComparingTo(prepaid);
+        assertThat(contract().at("/months/23/price").decimalValue()).isEqualByComparingTo(price);
+        assertThat(contract().get("pricing").asString()).isEqualTo("fixed");
+    }
+
+    @Test
+    void aProviderThatSwitchesOffOwesThePrepaymentBack() {
+        loseOnFutures(400, 119_536);
+        declare(BORROWER, false);
+        assertThat(contract().at("/months/1/price").decimalValue()).isEqualByComparingTo("2.00");
+        switchOff();
+
+        assertThat(contract().get("claimed").doubleValue())
+                .as("134,400 hours at 0.50, and up to six days' credits of 48")
+                .isBetween(67_200.0, 67_488.0);
+    }
+
+    @Test
+    void aProviderThatLosesToAFriendAndSwitchesOffTakesNothingFromItsTenant() {
+        loseOnFutures(400, 100_000);
+        switchOff();
+        declare(BORROWER, false);
+        assertThat(contract().get("replacement").has("tender_id")).isTrue();
+        days(4);
+
+        assertThat(venue.gain(CUSTOMER).doubleValue())
+                .as("three to six days' credits of 48")
+                .isBetween(144.0, 288.0);
     }
 
     @Test

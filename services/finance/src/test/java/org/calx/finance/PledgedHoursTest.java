@@ -109,6 +109,22 @@ class PledgedHoursTest extends VenueTestBase {
     }
 
     @Test
+    void aFormerOwnerBindsTheNewOneOnlyAtAFairPrice() {
+        venue.act(BORROWER, "prepay", "'id': " + loanId);
+        venue.call(
+                BORROWER,
+                "transfer_title",
+                Venue.json("{'title_id': 1, 'to_account': %d, 'reference': ''}".formatted(LENDER)));
+        venue.minute();
+        venue.minute();
+        list(0, "0.01");
+
+        assertThatThrownBy(() -> rent(startS, 1)).hasMessageContaining("no cluster");
+        assertThatThrownBy(() -> sign("fixed", "2.12")).hasMessageContaining("have a new owner");
+        sign("fixed", "2.13");
+    }
+
+    @Test
     void discountsAddUpUntilTheLoanIsRepaid() {
         list(0, "0.01");
         // 3,200 GPU-hours lose about 6,700.

@@ -2,15 +2,18 @@ package org.calx.grid.market;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
+import org.calx.grid.internal.contracts.MarginDebts;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.ContractDamages;
+import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
@@ -24,13 +27,16 @@ record ContractCloseOuts(
         ContractNotices contractNotices,
         FirmContracts contracts,
         ContractSecurities securities,
-        ContractDamages damages) {
+        ContractDamages damages,
+        MarginDebts marginDebts) {
     /** Settles all at one price, the defaulter's losses first, so that its gains net against them. Returns false while a hold is unanswered. */
-    boolean closeOut(int accountId) {
+    boolean closeOut(Account defaulter) {
+        int accountId = defaulter.accountId;
         List<FirmContract> open = contractTable.open().stream()
                 .filter(contract -> contract.isOpen() && contract.isTwoWay && contract.hasUnpaidMonths())
                 .filter(contract -> contract.accountId == accountId
                         || contract.provider.accountId == accountId && contract.runOnS == 0)
+                .filter(contract -> !defaulter.closeOut.keptContractIds.contains(contract.id))
                 .sorted(Comparator.comparingLong(
                         contract -> contractValues.of(contract).riseMicros(Month::isUnpaid)
                                 * (contract.accountId == accountId ? 1 : -1)))
@@ -44,7 +50,9 @@ record ContractCloseOuts(
                 contracts.terminate(contract, ContractSide.BUYER, "the venue has declared the buyer's default");
             } else if (contract.cureDueS != 0) {
                 contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
-            } else if (keepsPrice(contract, value)) {
+            } else if (contract.isGainForCreditors && value.riseMicros(Month::isUnpaid) < 0) {
+                transactions.changed(defaulter).closeOut.keptContractIds.add(contract.id);
+                prepayMarginDebt(contract, value);
                 // The buyer has no loss to secure, so the deposit goes to the creditors.
                 transactions.changed(contract).provider.depositPercent = 0;
             } else if (value.isPriced()) {
@@ -55,9 +63,25 @@ record ContractCloseOuts(
         return true;
     }
 
-    /** A price above the curve reaches the provider's creditors as rent, hour by delivered hour. */
-    private boolean keepsPrice(FirmContract contract, ContractValue value) {
-        return value.riseMicros(Month::isUnpaid) < 0 && damages.maxGainMicros(contract, ContractSide.PROVIDER) == 0;
+    /** Pays the clearing house from the fall that the buyer has secured, and lowers the rent by as much. The buyer's total stays the same. */
+    private void prepayMarginDebt(FirmContract contract, ContractValue value) {
+        Predicate<Month> isRepriced = month -> month.isUnpaid() && month.resoldUnitS == 0;
+        long hours = contract.unitS(isRepriced) / Amounts.HOUR_S;
+        long securedMicros = Math.min(-value.riseMicros(isRepriced), contract.buyer.securityMicros());
+        long debtMicros = marginDebts.micros(contract, contract.provider);
+        if (debtMicros == 0 || securedMicros <= 0) {
+            return;
+        }
+
+        long hourlyMicros = Math.min(Math.ceilDiv(debtMicros, hours), securedMicros / hours);
+        long prepaidMicros = hourlyMicros * hours;
+        damages.prepay(contract, prepaidMicros);
+        List<Month> repriced = contract.months.stream().filter(isRepriced).toList();
+        repriced.forEach(month -> month.priceMicros = contract.grossMicros(value.priceMicros(month) - hourlyMicros));
+        Lease lot = transactions.changed(leases.get(contract.id));
+        lot.begin(lot.startS, repriced.getFirst().priceMicros);
+        contract.reason = "the buyer has prepaid %s in the provider's default, and its instalments fall by as much"
+                .formatted(Amounts.decimal(prepaidMicros));
     }
 
     /** At the index the unpaid months are worth nothing to either side, so they need no security and the buyer may leave. */

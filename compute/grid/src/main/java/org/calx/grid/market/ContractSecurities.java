@@ -95,14 +95,15 @@ record ContractSecurities(
     /** Whether the contract stays open because a replacement can still change what its default costs. */
     boolean awaitsCorrection(FirmContract contract) {
         return contract.hasUntestedGain(clock.nowS())
-                || contract.defaulter != null && keptMicros(contract, contract.defaulter) > 0;
+                || keptMicros(contract, ContractSide.BUYER) > 0
+                || keptMicros(contract, ContractSide.PROVIDER) > 0;
     }
 
-    /** The defaulter's cash that a dearer replacement could take. It causes no call, and a declared default does not wait for it. */
+    /** The cash that a tender could take without its owner's signature. It causes no call, and a declared default does not wait for it. */
     private long keptMicros(FirmContract contract, ContractSide side) {
         DamagesTest test = contract.damagesTest;
         if (test == null
-                || side != contract.defaulter
+                || side != contract.defaulter && contract.isGainForCreditors
                 || !test.isPending(clock.nowS(), contract.months.getLast().startS)
                 || customers.account(contract.party(side).accountId).closeOut != null) {
             return 0;

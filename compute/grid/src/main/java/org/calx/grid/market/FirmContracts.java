@@ -13,6 +13,7 @@ import org.calx.grid.internal.contracts.ContractDeadlines;
 import org.calx.grid.internal.contracts.ContractHedges;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.ContractParts;
+import org.calx.grid.internal.contracts.MarginDebts;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.DamagesTest;
@@ -65,7 +66,8 @@ public final class FirmContracts {
                 new ContractNotices(grid.settings, grid.notifier),
                 this,
                 securities,
-                damages);
+                damages,
+                new MarginDebts(grid, grid.runtime, grid.settings.currency()));
     }
 
     /** Sets the nodes aside for the whole term, and asks for the buyer's cash. The provider's is asked for once that is held. */
@@ -264,8 +266,8 @@ public final class FirmContracts {
         ContractValue value = grid.contractValues.of(grid.changed(contract));
         boolean isBuyer = defaulter == ContractSide.BUYER;
         long beforeMicros = contract.damagesMicros;
-        long riseMicros = value.riseMicros(Month::isUnpaid);
-        long lossMicros = value.isPriced() ? (isBuyer ? -riseMicros : riseMicros) : value.depositMicros(defaulter);
+        long lossMicros =
+                value.isPriced() ? value.lossMicros(defaulter, Month::isUnpaid) : value.depositMicros(defaulter);
         // Damages in a declared default are final, since other creditors are paid by them.
         boolean isDeclared = grid.account(contract.party(defaulter).accountId).closeOut != null;
         boolean isFinal = contract.runOnS != 0 || isDeclared && (lossMicros >= 0 || !contract.isGainForCreditors);
@@ -280,9 +282,16 @@ public final class FirmContracts {
                 leases.end(lease, reason);
             }
         }
+        if (!isBuyer) {
+            damages.refundPrepayment(contract, value.prepaidMicros(Month::isUnpaid));
+        }
         long gainMicros = damages.closeOut(contract, defaulter, lossMicros, cancelledMicros);
         if (contract.isTwoWay && value.isPriced() && contract.defaulter == null && !isFinal) {
-            contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, depositMicros, gainMicros);
+            contract.damagesTest = DamagesTest.of(grid.nowS(), lossMicros, depositMicros);
+            contract.months.stream()
+                    .filter(Month::isUnpaid)
+                    .forEach(month -> contract.damagesTest.monthLossesMicros.put(
+                            month.startS, value.lossMicros(defaulter, month::equals)));
         }
         if (nextUnpaid(contract).isPresent()) {
             leases.free(grid.leases.get(contract.id));
@@ -340,7 +349,7 @@ public final class FirmContracts {
 
     /** Settles the contracts of a declared defaulter. Returns false if that must be tried again. */
     public boolean closeOut(int accountId) {
-        return contractCloseOuts.closeOut(accountId);
+        return contractCloseOuts.closeOut(grid.account(accountId));
     }
 
     /** Tries a party's missed instalment and call now, instead of within the hour. */

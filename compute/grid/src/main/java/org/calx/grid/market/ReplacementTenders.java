@@ -4,13 +4,13 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.api.ContractApi.TenderTerms;
 import org.calx.grid.internal.contracts.ContractNotices;
+import org.calx.grid.internal.contracts.OfferedDamages;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.DamagesTest;
 import org.calx.grid.internal.state.FirmContract;
@@ -27,7 +27,7 @@ import org.calx.grid.state.Settings;
  *
  * <p>The replacement that the injured party signs sets the damages, up to the defaulter's deposit above the curve. Only the best
  * answer can be signed, so a friend of the injured party must beat every rival. A friend of the defaulter needs the injured party's
- * signature.
+ * signature. Contracts of release 0.6.0 follow {@link OfferedDamages} instead.
  */
 record ReplacementTenders(
         Transactions transactions,
@@ -132,10 +132,25 @@ record ReplacementTenders(
             throw GridErrors.WRONG_STATE.because("the answers to tender " + tender.id + " are closed, and bind until "
                     + Instant.ofEpochSecond(tender.expiresS));
         }
-        if (!isIndependent(replaced(tender), accountId)) {
+        if (!mayAnswer(replaced(tender), accountId)) {
             throw GridErrors.WRONG_STATE.because("tender " + tender.id
                     + " tests damages, so accounts that are related to the contract's parties cannot answer");
         }
+    }
+
+    /** The terms of release 0.6.0 also admit the defaulter, unless it has walked away from a replacement. */
+    private boolean mayAnswer(FirmContract contract, int accountId) {
+        return isIndependent(contract, accountId)
+                || !contract.isGainForCreditors
+                        && accountId == contract.party(contract.defaulter).accountId
+                        && forwardDeals.tenders().find(contract.tenderId).orElseThrow().replacedId == 0;
+    }
+
+    private List<Tender.Answer> independentAnswers(Tender tender) {
+        FirmContract contract = replaced(tender);
+        return tender.answers.stream()
+                .filter(answer -> isIndependent(contract, answer.providerId()))
+                .toList();
     }
 
     private boolean isIndependent(FirmContract contract, int accountId) {
@@ -149,7 +164,8 @@ record ReplacementTenders(
             throw GridErrors.WRONG_STATE.because("tender " + tender.id + " tests damages, and can be signed from "
                     + Instant.ofEpochSecond(tender.answersEndS()));
         }
-        if (tender.answers.stream().anyMatch(other -> lowestDamagesFirst(tender).compare(other, answer) < 0)) {
+        if (independentAnswers(tender).stream()
+                .anyMatch(other -> lowestDamagesFirst(tender).compare(other, answer) < 0)) {
             throw GridErrors.WRONG_STATE.because(
                     "tender " + tender.id + " tests damages, so only its best answer can be signed");
         }
@@ -184,25 +200,56 @@ record ReplacementTenders(
         FirmContract contract = replaced(tender);
         tenders.free(tender);
         holdEstate(tender, contract);
+        noteNeutralPrice(tender, contract);
         if (tender.acceptedAnswerId != 0) {
             FirmContract signed =
                     forwardDeals.contracts().find(tender.contractId).orElseThrow();
             if (signed.state != FirmContractState.PENDING) {
-                end(tender, contract, settle(tender, contract, signed));
+                end(
+                        tender,
+                        contract,
+                        contract.isGainForCreditors
+                                ? settle(tender, contract, signed)
+                                : settleByOffers(tender, contract));
             }
             return;
         }
         boolean areAnswersClosed = clock.nowS() >= tender.answersEndS();
         if (areAnswersClosed
-                && tender.answers.removeIf(answer ->
-                        !isIndependent(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
+                && tender.answers.removeIf(
+                        answer -> !mayAnswer(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
             transactions.changed(tender);
         }
-        if (areAnswersClosed && tender.answers.isEmpty()
-                || clock.nowS() >= tender.expiresS
-                || !parties.customers().mayTrade(tender.accountId)) {
+        if (areAnswersClosed && tender.answers.isEmpty() || !parties.customers().mayTrade(tender.accountId)) {
             end(tender, contract, 0);
+        } else if (clock.nowS() >= tender.expiresS) {
+            end(tender, contract, contract.isGainForCreditors ? 0 : settleByOffers(tender, contract));
         }
+    }
+
+    /** The terms of release 0.6.0 compare answers with the curve when they close, if the injured party still has a day to sign. */
+    private void noteNeutralPrice(Tender tender, FirmContract contract) {
+        boolean isTime =
+                clock.nowS() >= tender.answersEndS() && clock.nowS() <= tender.expiresS - DamagesTest.SIGN_S / 2;
+        if (contract.isGainForCreditors || contract.damagesTest.neutralMicros != null || !isTime) {
+            return;
+        }
+        ContractValue value = forwardDeals.values().of(contract);
+        if (value.hasCurve()) {
+            long curveMicros = tender.terms.pricing() == ContractPricing.FIXED
+                    ? value.curveMeanMicros(month -> month.startS >= tender.terms.startS())
+                    : 0;
+            transactions.changed(contract).damagesTest.neutralMicros = curveMicros + contract.basisMicros;
+        }
+    }
+
+    private long settleByOffers(Tender tender, FirmContract contract) {
+        List<Tender.Answer> independent = independentAnswers(tender);
+        long rivals = independent.stream()
+                .mapToInt(answer -> parties.relations().partyOf(answer.providerId()))
+                .distinct()
+                .count();
+        return correct(tender, contract, new OfferedDamages(contract, tender).changeMicros(independent, rivals));
     }
 
     private void end(Tender tender, FirmContract contract, long correctionMicros) {
@@ -215,32 +262,40 @@ record ReplacementTenders(
         new ContractNotices(settings, parties.notifier()).both(contract, "damages_final", 0, 0);
     }
 
-    /** Values the cancelled hours at the signed price, and returns what the defaulter pays on top; negative if the other party pays. */
+    /** Values the replaced months at the signed price, and returns what the defaulter pays on top; negative if the other party pays. */
     private long settle(Tender tender, FirmContract contract, FirmContract signed) {
         DamagesTest test = contract.damagesTest;
-        Predicate<FirmContract.Month> isCancelled = month -> month.leaseId == 0;
-        long unitS = contract.months.stream()
-                .filter(isCancelled)
-                .mapToLong(month -> contract.gpus * (month.endS - month.startS) - month.resoldUnitS)
+        ContractValue value = forwardDeals.values().of(contract);
+        long riseMicros = ContractValue.valueMicros(
+                signed.netPriceMicros() - contract.netPriceMicros(), contract.unitS(tender::covers));
+        long replacedMicros = tender.isSale ? -riseMicros - value.prepaidMicros(tender::covers) : riseMicros;
+        // A month that begins too soon to be replaced keeps its value on the curve.
+        long unreplacedMicros = contract.months.stream()
+                .filter(month -> !tender.covers(month))
+                .mapToLong(month -> test.monthLossesMicros.getOrDefault(month.startS, 0L))
                 .sum();
-        long lossMicros =
-                ContractValue.valueMicros(sign(tender) * (signed.netPriceMicros() - contract.netPriceMicros()), unitS);
-        long changeMicros = Math.min(Math.max(0, lossMicros) - Math.max(0, test.lossMicros), test.depositMicros);
-        if (changeMicros < 0) {
-            changeMicros = Math.min(0, changeMicros + unpaidMicros(contract, tender.accountId));
-        }
-        tenders.contracts().damages.correct(contract, tender.isSale ? changeMicros : -changeMicros);
+        long lossMicros = replacedMicros + unreplacedMicros;
+        long changeMicros = correct(
+                tender, contract, Math.min(Math.max(0, lossMicros) - Math.max(0, test.lossMicros), test.depositMicros));
 
         Account defaulter = defaulter(contract);
-        if (defaulter.closeOut == null || !contract.isGainForCreditors) {
+        if (defaulter.closeOut == null) {
             return changeMicros;
         }
+        long unconfirmedMicros = Math.max(0, -unreplacedMicros);
         long confirmedMicros = FirmContract.gainMicros(
-                Math.max(lossMicros, test.lossMicros),
-                forwardDeals.values().of(contract).rentMicros(isCancelled));
-        long gainMicros = transactions.changed(defaulter).closeOut.takeGain(confirmedMicros - test.paidGainMicros);
+                Math.max(lossMicros, test.lossMicros) + unconfirmedMicros, value.rentMicros(tender::covers));
+        long gainMicros = transactions.changed(defaulter).closeOut.takeGain(confirmedMicros);
         tenders.contracts().damages.payCreditors(contract, gainMicros);
         return changeMicros - gainMicros;
+    }
+
+    /** Pays a change of the damages, and returns what the defaulter has paid; negative for a refund. */
+    private long correct(Tender tender, FirmContract contract, long changeMicros) {
+        long micros =
+                changeMicros < 0 ? Math.min(0, changeMicros + unpaidMicros(contract, tender.accountId)) : changeMicros;
+        tenders.contracts().damages.correct(contract, tender.isSale ? micros : -micros);
+        return micros;
     }
 
     /** What the defaulter has not paid in cash, which is not refunded. */

@@ -5,7 +5,6 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.ContractParts;
-import org.calx.grid.internal.contracts.MarginDebts;
 import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.GridEntryType;
@@ -227,23 +226,26 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
      *
      * @param lossMicros what the other party loses; negative for a gain
      * @param cancelledMicros the rent of the months that it must replace
-     * @return the part of a gain that the other party has paid
+     * @return the gain that the other party has paid, which only the terms of release 0.6.0 require
      */
     public long closeOut(FirmContract contract, ContractSide defaulter, long lossMicros, long cancelledMicros) {
-        long gainMicros =
-                Math.min(FirmContract.gainMicros(lossMicros, cancelledMicros), maxGainMicros(contract, defaulter));
+        boolean isGainPromised = contract.isTwoWay && !contract.isGainForCreditors;
+        long gainMicros = isGainPromised ? FirmContract.gainMicros(lossMicros, cancelledMicros) : 0;
         settle(GridEntryType.CLOSE_OUT, contract, defaulter, Math.max(0, lossMicros) - gainMicros);
         grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
         return gainMicros;
     }
 
-    /** Returns how much of a gain is due without a replacement: only what the clearing house has advanced against it. */
-    public long maxGainMicros(FirmContract contract, ContractSide defaulter) {
-        if (!contract.isGainForCreditors) {
-            return contract.isTwoWay ? Long.MAX_VALUE : 0;
+    /** Pays a part of the unpaid months' rent from the buyer's security into the provider's estate. */
+    public void prepay(FirmContract contract, long micros) {
+        settle(GridEntryType.CLOSE_OUT, contract, ContractSide.PROVIDER, -micros);
+    }
+
+    /** Makes the provider return what the buyer has prepaid for months that it will not deliver. */
+    public void refundPrepayment(FirmContract contract, long micros) {
+        if (micros > 0) {
+            settle(GridEntryType.CLOSE_OUT, contract, ContractSide.PROVIDER, micros);
         }
-        return new MarginDebts(grid, grid.runtime, grid.settings.currency())
-                .micros(contract, contract.party(defaulter));
     }
 
     /** Pays a gain that a signed replacement has confirmed into the defaulter's estate. */

@@ -150,7 +150,7 @@ public final class ContractHedges {
                 product.fixings.last().map(last -> last.fixing().priceMicros()).orElse(0L)));
     }
 
-    /** Whether the party's default would bring the contract's gain to the clearing house. Financed rent belongs to an investor. */
+    /** Whether the party's default can bring the contract's gain to the clearing house. Financed rent belongs to an investor. */
     private static boolean counts(FirmContract contract, ContractSide side) {
         return contract.state == FirmContractState.ACTIVE
                 && contract.pricing == ContractPricing.FIXED

@@ -13,6 +13,7 @@ import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
@@ -24,16 +25,20 @@ import org.calx.service.method.ApiException;
 
 /**
  * Keeps new hours from taking the value that an earlier loan relies on. Their discount is what they earn less than the loan's valuation
- * counts on, and all discounts on its GPUs must stay within its {@link PledgeLimit}. Prices are net of tax. Changes nothing.
+ * counts on, and all discounts on its GPUs must stay within its {@link PledgeLimit}. A former owner may give no discount.
+ * Prices are net of tax. Changes nothing.
  */
 public record PledgedHours(GridClock clock, Table<Account> accounts, Table<Node> nodes, ContractValues contractValues) {
     /** A price that passes every test, for finding out whether only a loan prevents a sale. */
     public static final long ANY_PRICE = Long.MAX_VALUE;
 
-    /** Returns the error for a sale that only a loan prevents. */
+    /** The lowest price at which a former owner can bind the new one, as a share of the curve. */
+    private static final int OWNERS_FLOOR_PERCENT = 85;
+
+    /** Returns the error for a sale that only a loan or a new owner prevents. */
     public static ApiException rejection() {
         return GridErrors.NO_CAPACITY.because(
-                "these GPUs secure a loan, which they would no longer cover at this price; raise the price, shorten the term, or have the loan repaid");
+                "these GPUs secure a loan or have a new owner, and this price would take too much of their value; raise the price, shorten the term, or have the loan repaid");
     }
 
     /** Returns whether a booking would bind a new owner of its node. Spot and a workload's next hours do not. */
@@ -132,6 +137,9 @@ public record PledgedHours(GridClock clock, Table<Account> accounts, Table<Node>
 
     /** Takes the discount of new hours from what their loan has left, by its number, and returns whether that was enough. */
     private boolean take(Map<Long, Long> leftMicros, Placement added, long priceMicros) {
+        if (undercutsOwner(added, priceMicros)) {
+            return false;
+        }
         PledgeLimit limit = limitOf(added.node).orElse(null);
         long micros = limit == null ? 0 : discountMicros(limit, added, priceMicros);
         if (micros == 0) {
@@ -144,6 +152,16 @@ public record PledgedHours(GridClock clock, Table<Account> accounts, Table<Node>
         }
         leftMicros.put(limit.loan(), roomMicros - micros);
         return true;
+    }
+
+    /** Returns whether a provider would let GPUs too cheaply whose title is now another account's. */
+    private boolean undercutsOwner(Placement added, long priceMicros) {
+        long fromS = Math.max(clock.nowS(), added.fromS);
+        if (added.node.payee() == added.node.accountId || fromS >= added.toS) {
+            return false;
+        }
+        ModelCurve curve = contractValues.curves().of(added.node.spec.model());
+        return !curve.isEmpty() && priceMicros < curve.meanMicros(fromS, added.toS) * OWNERS_FLOOR_PERCENT / 100;
     }
 
     private long bookedDiscountMicros(PledgeLimit limit) {

@@ -19,6 +19,9 @@ public final class CloseOut {
     /** The open replacement tenders that may confirm a gain for its creditors. */
     public Set<Long> tenderIds = new TreeSet<>();
 
+    /** The contracts that it goes on delivering at a fixed price. */
+    public Set<Long> keptContractIds = new TreeSet<>();
+
     /** What its creditors lack, as the finance service has last reported it. */
     public long shortfallMicros;
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Amounts;
@@ -167,6 +168,23 @@ public final class ContractValue {
                                 contract.gpus * (month.endS - Math.max(nowS, month.startS))
                                         - (month.isUnpaid() ? month.resoldUnitS : 0))))
                 .sum();
+    }
+
+    /** Returns what the buyer has prepaid of some months in the provider's default, which has lowered their fixed price. */
+    public long prepaidMicros(Predicate<Month> which) {
+        if (contract.pricing != ContractPricing.FIXED) {
+            return 0;
+        }
+        return contract.months.stream()
+                .filter(which)
+                .mapToLong(month ->
+                        valueMicros(contract.netPriceMicros() - priceMicros(month), contract.unitS(month::equals)))
+                .sum();
+    }
+
+    /** Returns what a default costs the other party on some unpaid months, once a provider has refunded their prepayment. A gain is negative. */
+    public long lossMicros(ContractSide defaulter, Predicate<Month> which) {
+        return defaulter == ContractSide.BUYER ? -riseMicros(which) : riseMicros(which) - prepaidMicros(which);
     }
 
     /** The deposit: a share of the unpaid rent for the buyer, and for the provider of the months that may still earn credits. */

@@ -1,6 +1,8 @@
 package org.calx.grid.internal.state;
 
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** What a replacement tender needs to know of a termination, and its result. It is stored as JSON of its public fields. */
 public final class DamagesTest {
@@ -24,8 +26,11 @@ public final class DamagesTest {
     /** 0 until a party asks for one. */
     public long tenderId;
 
-    /** The part of its gain that the other party paid at the termination. */
-    public long paidGainMicros;
+    /** Each cancelled month's part of the loss, by its start. */
+    public Map<Long, Long> monthLossesMicros = new TreeMap<>();
+
+    /** Under the terms of release 0.6.0, the answer that would change nothing, by the curve when answers closed; null until then. */
+    public Long neutralMicros;
 
     /** What the defaulter pays on top, negative for a refund or a confirmed gain; null until the tender has ended. */
     public Long correctionMicros;
@@ -38,12 +43,11 @@ public final class DamagesTest {
     }
 
     /** Notes a termination. */
-    public static DamagesTest of(long nowS, long lossMicros, long depositMicros, long paidGainMicros) {
+    public static DamagesTest of(long nowS, long lossMicros, long depositMicros) {
         DamagesTest test = new DamagesTest();
         test.terminatedS = nowS;
         test.lossMicros = lossMicros;
         test.depositMicros = depositMicros;
-        test.paidGainMicros = paidGainMicros;
         return test;
     }
 }

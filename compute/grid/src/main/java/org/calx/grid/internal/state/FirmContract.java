@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
@@ -281,6 +282,14 @@ public final class FirmContract extends Document {
     /** Whether all of a month was resold before its instalment, so that its lease is another buyer's. */
     public boolean isResold(Month month) {
         return month.resoldUnitS == gpus * (month.endS - month.startS);
+    }
+
+    /** Returns the GPU-seconds of some months that were not resold before their instalment. */
+    public long unitS(Predicate<Month> which) {
+        return months.stream()
+                .filter(which)
+                .mapToLong(month -> gpus * (month.endS - month.startS) - month.resoldUnitS)
+                .sum();
     }
 
     /** Whether it comes from a tender, and not from a conversion. */

@@ -54,6 +54,11 @@ public final class Tender extends Document {
         return isSale ? accountId : answeringId;
     }
 
+    /** Whether a replacement tender includes a month of the terminated contract. */
+    public boolean covers(FirmContract.Month month) {
+        return month.leaseId == 0 && month.startS >= terms.startS();
+    }
+
     /** When a replacement tender stops taking answers, and can be signed. */
     public long answersEndS() {
         return expiresS - DamagesTest.SIGN_S;

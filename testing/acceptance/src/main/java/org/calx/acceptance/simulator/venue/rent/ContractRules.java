@@ -5,6 +5,7 @@ import java.util.function.Predicate;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.finance.delivery.LeaseContract;
+import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.internal.state.DamagesTest;
@@ -21,7 +22,7 @@ import org.calx.view.VenueMirror;
 record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContract contract) {
     private static final long REPLACEMENT_COST_PERCENT = 2;
 
-    /** A defaulter pays the loss on the unpaid months. A gain on the curve pays at most its debt to the clearing house. */
+    /** A defaulter pays the loss on the unpaid months. It gets no gain, and a provider returns what was prepaid. */
     void expectCloseOut() {
         ContractTerms terms = new ContractTerms(commit, before);
         FirmContract.Month last = before.months.stream()
@@ -31,16 +32,22 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
         ContractSide defaulter = last == null ? null : contract.months.get(before.months.indexOf(last)).cancelledBy;
         if (before.runOnS != contract.runOnS) {
             expectCloseOut(
-                    ContractSide.PROVIDER, terms.riseMicros(month -> month.isUnpaid() && month.resoldUnitS == 0), 0);
-        } else if (defaulter != null) {
-            long lossMicros =
-                    terms.riseMicros(FirmContract.Month::isUnpaid) * (defaulter == ContractSide.BUYER ? -1 : 1);
-            expectCloseOut(
-                    defaulter,
-                    lossMicros,
-                    ContractTerms.percent(
-                            terms.sum(FirmContract.Month::isUnpaid, terms::rentMicros), REPLACEMENT_COST_PERCENT));
+                    ContractSide.PROVIDER, terms.riseMicros(month -> month.isUnpaid() && month.resoldUnitS == 0));
+        } else if (defaulter == null) {
+            expectPrepayment(terms);
+        } else {
+            long lossMicros = terms.lossMicros(defaulter, FirmContract.Month::isUnpaid);
+            long refundMicros =
+                    defaulter == ContractSide.BUYER ? 0 : terms.sum(FirmContract.Month::isUnpaid, terms::prepaidMicros);
+            expectCloseOut(defaulter, Math.max(0, lossMicros) + refundMicros);
             if (contract.damagesTest != null) {
+                before.months.stream()
+                        .filter(FirmContract.Month::isUnpaid)
+                        .forEach(month -> commit.requireEqual(
+                                "grid.close_out",
+                                contract,
+                                contract.damagesTest.monthLossesMicros.get(month.startS),
+                                terms.lossMicros(defaulter, month::equals)));
                 commit.requireEqual("grid.close_out", contract, contract.damagesTest.lossMicros, lossMicros);
                 boolean isDeclared = commit.store.account(contract.party(defaulter).accountId).closeOut != null;
                 commit.requireEqual(
@@ -52,15 +59,13 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
         }
     }
 
-    private void expectCloseOut(ContractSide defaulter, long lossMicros, long replacementMicros) {
-        long micros =
-                lossMicros > 0 ? lossMicros : marginGainMicros(defaulter, Math.max(0, -lossMicros - replacementMicros));
-        boolean buyerPays = defaulter == (lossMicros > 0 ? ContractSide.BUYER : ContractSide.PROVIDER);
+    private void expectCloseOut(ContractSide payer, long lossMicros) {
+        long micros = Math.max(0, lossMicros);
+        boolean buyerPays = payer == ContractSide.BUYER;
         if (buyerPays) {
             long securedMicros = before.buyer.heldMicros + ContractTerms.guaranteedMicros(before.buyer);
             micros -= sales.investors.expectProceeds(
-                    sale(GridEntryType.CLOSE_OUT, micros, commit.nowS),
-                    lossMicros > 0 ? Math.min(micros, securedMicros) : micros);
+                    sale(GridEntryType.CLOSE_OUT, micros, commit.nowS), Math.min(micros, securedMicros));
         }
         expectFromBuyer(GridEntryType.CLOSE_OUT, buyerPays ? micros : -micros);
         checkSetOff(
@@ -69,19 +74,36 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 micros);
     }
 
-    /** Returns the gain that was paid at once, up to what the log shows the defaulter to owe the clearing house. */
-    private long marginGainMicros(ContractSide defaulter, long gainMicros) {
-        long paidMicros = GridStore.sumMicros(commit.entries(GridEntryType.CLOSE_OUT, contract), _ -> true);
-        if (paidMicros == 0) {
-            return 0;
+    /** A fixed rent falls only by what the buyer prepays to a declared provider: at most the fall of the curve, and the trading debt. */
+    private void expectPrepayment(ContractTerms terms) {
+        if (contract.pricing != ContractPricing.FIXED || before.months.isEmpty()) {
+            return;
         }
+        Predicate<FirmContract.Month> isWhole = month -> month.isUnpaid() && month.resoldUnitS == 0;
+        long micros = terms.sum(
+                isWhole,
+                month -> Hours.costMicros(
+                        terms.priceMicros(month) - terms.priceMicros(contract.months.get(before.months.indexOf(month))),
+                        terms.unitS(month)));
+        if (micros != 0) {
+            // The cut of an hour's price is rounded up to a micro.
+            long roundingMicros = Hours.costMicros(1, terms.sum(isWhole, terms::unitS));
+            long maxMicros = Math.min(-terms.riseMicros(isWhole), providersDebtMicros() + roundingMicros);
+            boolean isDeclared = commit.store.account(contract.provider.accountId).closeOut != null;
+            commit.requireWithin("grid.close_out", contract, micros, 0, isDeclared ? maxMicros : 0);
+            expectCloseOut(ContractSide.BUYER, micros);
+        }
+    }
+
+    /** Returns what the log shows the provider to owe the clearing house. */
+    private long providersDebtMicros() {
         VenueMirror venue = new VenueMirror(Detail.ACCOUNTS);
         commit.world
                 .venue()
                 .events()
                 .forEach(
                         each -> venue.onEvent(each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event()));
-        FirmContract.Party party = before.party(defaulter);
+        FirmContract.Party party = before.provider;
         long waterfallMicros = venue.obligations().declaredDefaults().stream()
                 .filter(row -> row.accountId() == party.accountId)
                 .mapToLong(row -> row.unrecoveredMicros())
@@ -90,7 +112,7 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 - venue.accounts()
                         .get(party.accountId)
                         .equityMicros(Currency.valueOf(commit.world.setup().currency()));
-        return Math.clamp(debtMicros, 0, Math.min(paidMicros, gainMicros));
+        return Math.max(0, debtMicros);
     }
 
     /** A payment to a declared defaulter first cancels what that owes the payer. */
@@ -120,11 +142,15 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
             return;
         }
         ContractTerms terms = new ContractTerms(commit, contract);
-        Predicate<FirmContract.Month> isCancelled = month -> month.leaseId == 0;
         FirmContract signed = commit.store.contracts.get(tender.contractId);
+        Predicate<FirmContract.Month> isReplaced =
+                month -> month.leaseId == 0 && month.startS >= signed.months.getFirst().startS;
         long riseMicros = Hours.costMicros(
-                netPriceMicros(signed) - netPriceMicros(contract), terms.sum(isCancelled, terms::unitS));
-        long lossMicros = tender.isSale ? -riseMicros : riseMicros;
+                netPriceMicros(signed) - netPriceMicros(contract), terms.sum(isReplaced, terms::unitS));
+        long signedMicros = tender.isSale ? -riseMicros - terms.sum(isReplaced, terms::prepaidMicros) : riseMicros;
+        long curveMicros = terms.sum(isReplaced, month -> test.monthLossesMicros.get(month.startS));
+        long earlierMicros = test.lossMicros - curveMicros;
+        long lossMicros = earlierMicros + signedMicros;
         long chargedMicros = Math.max(0, test.lossMicros);
         long micros = Math.clamp(lossMicros, 0, chargedMicros + test.depositMicros) - chargedMicros;
 
@@ -139,10 +165,9 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
             micros = Math.min(0, micros + account.owedMicros + filedMicros + byTitlesMicros);
         }
         if (account.closeOut != null) {
-            long costMicros =
-                    ContractTerms.percent(terms.sum(isCancelled, terms::rentMicros), REPLACEMENT_COST_PERCENT);
+            long costMicros = ContractTerms.percent(terms.sum(isReplaced, terms::rentMicros), REPLACEMENT_COST_PERCENT);
             long gainMicros = Math.clamp(
-                    Math.min(-lossMicros, -test.lossMicros) - costMicros - test.paidGainMicros,
+                    Math.min(-signedMicros, -curveMicros) - Math.max(0, earlierMicros) - costMicros,
                     0,
                     account.closeOut.shortfallMicros);
             long soldMicros = tender.isSale
