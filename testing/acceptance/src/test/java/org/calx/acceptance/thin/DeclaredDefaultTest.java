@@ -47,8 +47,9 @@ class DeclaredDefaultTest {
             assertThat(venue.status().out()).contains("default declare --account " + id);
             assertThat(lender.api.call("private/home.get_notifications", "").toString())
                     .contains("occurred");
-            BigDecimal gain = winner.profit();
             venue.operator.run("close-out", "tear-up", "--account", id, "--instrument", venue.future);
+            // The tear-up is at the index value, which can differ from the mark.
+            BigDecimal gain = winner.profit();
             venue.operator.run("default", "close", "--account", id, "--despite-assets");
             assertThat(provider.customer.money("equity")).isZero();
             assertThat(winner.profit()).isLessThan(gain);
