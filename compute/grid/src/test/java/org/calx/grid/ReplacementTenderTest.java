@@ -210,8 +210,8 @@ class ReplacementTenderTest extends ContractTestBase {
         fix("2.50");
         sign(24, ContractPricing.FIXED, "2.50");
         fix("1.50");
-passDays(1);
-market.allow(ALICE, 0);
+        passDays(1);
+        market.allow(ALICE, 0);
         passUntil(() -> contract().defaulter().isPresent());
         ask(ALICE);
         market.call(
@@ -229,8 +229,8 @@ market.allow(ALICE, 0);
 
     private void askUnderTheOldTerms() {
         terminate(SELLER, false);
-// The last delivered hours are paid meanwhile.
-passDays(2);
+        // The last delivered hours are paid meanwhile.
+        passDays(2);
         ask(SELLER);
     }
 

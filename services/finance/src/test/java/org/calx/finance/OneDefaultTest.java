@@ -229,7 +229,7 @@ class OneDefaultTest extends VenueTestBase {
         declare(CUSTOMER, false);
         venue.done(venue.operator.tearUp(CUSTOMER, FEBRUARY));
         venue.done(venue.operator.closeDefault(CUSTOMER, Currency.USD, 0));
-venue.work();
+        venue.work();
 
         assertThat(contract().get("damages").decimalValue()).isZero();
         assertThat(venue.mirror.accounts().houseCapitalMicros(Currency.USD))
