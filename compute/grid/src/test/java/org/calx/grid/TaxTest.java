@@ -102,8 +102,8 @@ class TaxTest extends TaxTestBase {
         assertThat(checked(issued(BOB))).containsExactly("RENT 83.20 0.00");
         assertThat(checked(issued(RIVAL))).containsExactly("RENT 83.20 0.00");
         assertThat(checked(issued(SELLER)))
-                .as("the provider gets all 102.08 + 2 * 83.20, and is owed the rest of its VAT")
-                .containsExactlyInAnyOrder("PAYOUT 268.48 0.00", "SELFBILL 111.38 17.78", "SELFBILL 189.00 37.80");
+                .as("the provider gets 102.08 + 2 * 83.20 less 1.952 + 2 * 1.60, and is owed the rest of its VAT")
+                .containsExactlyInAnyOrder("PAYOUT 263.33 0.00", "SELFBILL 111.38 17.78", "SELFBILL 189.00 37.80");
         assertThat(leavers.getFirst().html())
                 .contains("Reverse charge", FRENCH, "<td>32 GPU-hour</td><td>2.00</td>", "release fee");
         assertThat(balances(books))
@@ -372,11 +372,11 @@ class TaxTest extends TaxTestBase {
         register(SELLER, "DE", GERMAN);
         market.rent(BOB, h100(8, 2, Tier.STANDARD));
         market.settle();
-        assertThat(market.gain(SELLER)).isEqualByComparingTo("32");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("31.20");
 
-        assertThat(payTax("first")).isEqualByComparingTo("0.128");
-        assertThat(payTax("first")).isEqualByComparingTo("0.128");
-        assertThatThrownBy(() -> payTax("second")).hasMessageContaining("at most 0.128");
+        assertThat(payTax("first")).isEqualByComparingTo("0.928");
+        assertThat(payTax("first")).isEqualByComparingTo("0.928");
+        assertThatThrownBy(() -> payTax("second")).hasMessageContaining("at most 0.928");
         assertThatThrownBy(() -> market.unlisted(
                         "record_provider_tax", Map.of("account_id", SELLER, "amount", 0.12, "reference", "first")))
                 .hasMessageContaining("already used");

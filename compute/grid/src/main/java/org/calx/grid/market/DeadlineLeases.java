@@ -120,9 +120,10 @@ record DeadlineLeases(
         long usageMicros =
                 lease.tier == Tier.GUARANTEED ? lease.valueMicros(lease.startS, lease.settledS) : lease.billedMicros;
         return Math.min(
-                        lease.valueMicros(lease.startS, pastS),
+                        lease.valueMicros(lease.startS, pastS) + lease.addedTaxMicros,
                         usageMicros + Accruals.micros(lease) + lease.valueMicros(reportedS, pastS))
-                + Amounts.valueMicros(lease.priceMicros(), lease.units, Math.max(0, untilS - pastS));
+                + Amounts.valueMicros(lease.priceMicros(), lease.units, Math.max(0, untilS - pastS))
+                + lease.heldTaxMicros(lease.settledS, untilS);
     }
 
     /** Begins an early run of a job that waits on its fallback. */
@@ -141,7 +142,11 @@ record DeadlineLeases(
         long nowS = clock.nowS();
         RenewalRules renewals = leases.renewals;
         boolean isEarly = lease.id != deadline.fallbackId;
-        long endS = Math.min(nowS + MAX_AHEAD_S, lease.endS + affordableS(lease, renewals.priceMicros(lease)));
+        long priceMicros = leases.matcher
+                .pricing
+                .extensionRate(lease, nowS + MAX_AHEAD_S)
+                .grossMicros(renewals.priceMicros(lease));
+        long endS = Math.min(nowS + MAX_AHEAD_S, lease.endS + affordableS(lease, priceMicros));
         endS = Math.min(endS, limitS(job.state == JobState.RUNNING ? deadline.unsavedFromS(job) : nowS));
         endS = isEarly ? Math.min(endS, fallback().map(found -> found.startS).orElse(0L)) : endS;
         for (Placement placement : lease.current(lease.endS)) {

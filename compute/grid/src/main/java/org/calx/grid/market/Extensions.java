@@ -8,6 +8,7 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Extend;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.contracts.ContractRules;
+import org.calx.grid.internal.matching.BuyerRate;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
@@ -41,7 +42,9 @@ record Extensions(
         }
         Match added = match(lease, request, isRenewal);
         budgets.requireOwn(lease);
-        bills.checkBudget(lease.accountId, added.heldMicros());
+        BuyerRate rate = matcher.pricing.extensionRate(lease, request.endS());
+        long heldMicros = rate.grossMicros(added.heldMicros());
+        bills.checkBudget(lease.accountId, heldMicros);
 
         if (lease.origin != Lease.Origin.JOB) {
             rules.noteCurve(lease, lease.endS, request.endS());
@@ -51,7 +54,16 @@ record Extensions(
         matcher.running.use(added, lease);
         lease.priceAddedHours(added.priceMicros());
         lease.requestExtension(added.placements(), request.endS());
-        hold(lease, added.heldMicros());
+        lease.holdTaxFrom(lease.endS, rate.bps());
+        hold(lease, heldMicros);
+    }
+
+    /** Lets a lease's budget, price limit and next hold include the VAT of the hours from its end to a later time. */
+    void updateTax(Lease lease, long toS) {
+        if (lease.holdTaxFrom(
+                lease.endS, matcher.pricing.extensionRate(lease, toS).bps())) {
+            grid.changed(lease);
+        }
     }
 
     Match match(Lease lease, Extend request, boolean isRenewal) {
@@ -104,7 +116,7 @@ record Extensions(
         Match added = extension(
                 lease, placements, request.endS(), Optional.of(renewalMicros).filter(_ -> isRenewal));
         matcher.pledged.requireLettable(added, lease.netMicros(added.priceMicros()));
-        long priceMicros = added.priceMicros();
+        long priceMicros = matcher.pricing.extensionRate(lease, request.endS()).grossMicros(added.priceMicros());
         if (request.maxPrice()
                 .filter(max -> Amounts.micros("max_price", max) < priceMicros)
                 .isPresent()) {
@@ -141,6 +153,9 @@ record Extensions(
         if (use.lostEndS > fromS && (lease.pendingEndS > 0 || lease.pendingMicros > 0)) {
             return true;
         }
+        if (use.lostEndS > fromS) {
+            updateTax(lease, use.lostEndS);
+        }
         if (use.lostEndS <= fromS || !canRepeat(lease)) {
             use.lostEndS = 0;
             return false;
@@ -154,7 +169,7 @@ record Extensions(
         }
         grid.changed(lease).requestExtension(lease.current(fromS), use.lostEndS);
         grid.actor.set(lease.accountId, lease.userId);
-        hold(lease, lease.valueMicros(fromS, use.lostEndS));
+        hold(lease, lease.valueMicros(fromS, use.lostEndS) + lease.heldTaxMicros(fromS, use.lostEndS));
         return true;
     }
 
@@ -167,7 +182,7 @@ record Extensions(
                         lease.seller,
                         lease.tier,
                         Amounts.valueMicros(
-                                Collections.max(use.lostPricesMicros.values()),
+                                lease.withHeldTaxMicros(Collections.max(use.lostPricesMicros.values())),
                                 lease.units,
                                 use.lostEndS - lease.endS));
     }

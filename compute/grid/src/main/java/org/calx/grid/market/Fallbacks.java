@@ -81,11 +81,14 @@ record Fallbacks(
         if (roomS == fromS) {
             return Optional.of("its nodes are not free for that time");
         }
+        if (renewal != null) {
+            leases.extensions.updateTax(lease, roomS);
+        }
         long toS = renewal == null ? roomS : Math.min(roomS, fromS + lease.budgetLeftS());
         if (toS == fromS) {
             return Optional.of("its budget of " + Amounts.decimal(renewal.budgetMicros) + " is used up");
         }
-        long priceMicros = renewal == null ? lease.priceMicros() : renewal.priceMicros;
+        long priceMicros = lease.withHeldTaxMicros(renewal == null ? lease.priceMicros() : renewal.priceMicros);
         if (!leases.matcher.canGuarantee(
                 lease.seller, lease.tier, Amounts.valueMicros(priceMicros, lease.units, toS - fromS))) {
             return Optional.of("the seller's bond does not cover the added time");
@@ -94,7 +97,8 @@ record Fallbacks(
         if (renewal != null && renewal.priceMicros != lease.priceMicros()) {
             lease.pricesMicros.put(fromS, renewal.priceMicros);
         }
-        long micros = lease.valueMicros(lease.settledS, toS) - lease.heldMicros;
+        long micros =
+                lease.valueMicros(lease.settledS, toS) + lease.heldTaxMicros(lease.settledS, toS) - lease.heldMicros;
         if (micros > 0) {
             actor.set(lease.accountId, lease.userId);
             try {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Trading.OrderSide;
+import org.calx.grid.internal.matching.BuyerRate;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Packing;
 import org.calx.grid.internal.matching.PledgedHours;
@@ -199,9 +200,21 @@ final class Fills implements OrderBook.Machines {
         // A bid that reaches the list price has taken the cheaper nodes, unless it fills from one offer.
         boolean isRest = offer.id == 0 && offer.partOf == 0 && !bid.oneInterconnect;
         int takenNodes = isRest ? cheaperNodes.getOrDefault(offer.clusterId, 0) : 0;
-        return grid.mayTrade(bid.accountId) && grid.providers.serves(grid.cluster(offer.clusterId), bid.accountId)
+        return offer.priceMicros <= rate(bid, offer).maxDealMicros(bid.priceMicros)
+                        && grid.mayTrade(bid.accountId)
+                        && grid.providers.serves(grid.cluster(offer.clusterId), bid.accountId)
                 ? Math.max(0, Slices.nodes(offered(offer, bid.grade, offer.openNodes()), window) - takenNodes)
                 : 0;
+    }
+
+    /** A provider's price includes any buyer's VAT, and a reseller's that of its own deal. */
+    private BuyerRate rate(Order bid, Order offer) {
+        Lease source = offer.isResale ? grid.leases.get(offer.leaseId) : null;
+        if (source == null) {
+            return new BuyerRate(null, null);
+        }
+        Want want = node(bid.grade).with(new Purpose(bid.accountId, bid.ownerId, false));
+        return matcher.pricing.resaleRate(source, offer.accountId, want);
     }
 
     /** Up to so many nodes that an offer can give now, in this grade or better. */
@@ -264,6 +277,8 @@ final class Fills implements OrderBook.Machines {
 
     @Override
     public void execute(Order bid, Order offer, int nodes, long priceMicros) {
+        BuyerRate rate = rate(bid, offer);
+        long dealMicros = Math.min(priceMicros, rate.maxDealMicros(bid.priceMicros));
         Slices slices = cut(offer, bid.grade, nodes);
         // Without an interconnect, each machine is a lease of its own.
         List<List<Placement>> groups = offer.oneInterconnect || offer.isResale
@@ -271,15 +286,20 @@ final class Fills implements OrderBook.Machines {
                 : slices.taken().stream().map(List::of).toList();
         List<Lease> bought = new ArrayList<>();
         for (List<Placement> group : groups) {
-            Match match = Slices.match(window.model(), group, priceMicros);
+            Match match = Slices.match(window.model(), group, dealMicros);
             Lease lease = match.lease(bid.accountId, Lease.Origin.RENT, null);
             grid.leaseStates.move(lease, LeaseState.RESERVED);
             lease.fill(bid);
-            leases.journal.fund(PaymentCause.Purpose.RENT, Held.order(bid), Held.rent(lease), match.totalMicros());
+            leases.journal.fund(
+                    PaymentCause.Purpose.RENT,
+                    Held.order(bid),
+                    Held.rent(lease),
+                    rate.grossMicros(match.totalMicros()));
             if (offer.isResale) {
                 resell(offer, lease);
             }
             leases.open(lease);
+            lease.holdTaxFrom(lease.startS, rate.bps());
             unpaid(offer).ifPresent(lot -> lot.countSold(lease));
             if (offer.id == 0 && offer.partOf != 0) {
                 matcher.running.use(grid.orders.get(offer.partOf), lease, window.startS(), window.endS());

@@ -17,6 +17,7 @@ import org.calx.grid.internal.contracts.ContractRules;
 import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.leases.Rentals;
 import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.matching.BuyerRate;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.money.GridJournal;
@@ -116,7 +117,9 @@ public final class Leases implements Hours {
                 matcher.pledged.requireLettable(
                         match, matcher.pricing.netMicros(match.cluster(), match.want(), match.priceMicros()));
             }
-            checkLimits(buyer, match.heldMicros());
+            BuyerRate rate = matcher.pricing.buyerRate(match);
+            long heldMicros = rate.grossMicros(match.heldMicros());
+            checkLimits(buyer, heldMicros);
             Lease lease = match.lease(buyer, origin, key);
             if (match.resold() != null) {
                 lease.buyFrom(match.resold().accountId, match.resold());
@@ -125,7 +128,10 @@ public final class Leases implements Hours {
             lease.use.isOwnHoursOnly = lease.hasDrawsAfter(0)
                     && !new OwnMatcher(grid, matcher, buyer, 0).mayBuy(match.cluster(), match.want());
             open(lease);
-            hold(lease, match.heldMicros());
+            if (lease.origin == Lease.Origin.RESALE) {
+                lease.holdTaxFrom(lease.startS, rate.bps());
+            }
+            hold(lease, heldMicros);
             matcher.running.use(match, lease);
             if (match.resold() != null) {
                 Lease.Resale offer = match.resold().resale;
@@ -267,16 +273,23 @@ public final class Leases implements Hours {
 
     /** What {@link #extend} would cost. */
     public Quote quoteExtension(Lease lease, Extend request) {
-        return extensions.match(lease, request, false).quote();
+        Match added = extensions.match(lease, request, false);
+        return matcher.pricing.extensionRate(lease, request.endS()).quote(added);
+    }
+
+    /** The rate of VAT in an extension's quote; null if that includes any rate. Internal: not a supported API. */
+    public Long extensionTaxBps(Lease lease, Extend request) {
+        return matcher.pricing.extensionRate(lease, request.endS()).bps();
     }
 
     /** The same with the commission and the cost of leaving. */
     public Quoted.Quote quoteExtensionTerms(Lease lease, Extend request) {
         Match added = extensions.match(lease, request, false);
+        BuyerRate rate = matcher.pricing.extensionRate(lease, request.endS());
         return new Quoted.Quote(
-                added.quote(),
+                rate.quote(added),
                 Commission.of(grid.sql(), lease.contract()).quoted(),
-                LeavingFees.quote(grid, added).filter(_ -> lease.tier != Tier.SPOT),
+                LeavingFees.quote(grid, rate.reprice(added)).filter(_ -> lease.tier != Tier.SPOT),
                 Optional.empty());
     }
 
@@ -318,7 +331,7 @@ public final class Leases implements Hours {
 
     /** What {@link #release} costs now. */
     public long releaseFeeMicros(Lease lease) {
-        return fees.feeMicros(lease);
+        return lease.withHeldTaxMicros(fees.feeMicros(lease));
     }
 
     /** Keeps the nodes of a match off the market. */

@@ -21,6 +21,7 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.green.Carbon;
+import org.calx.grid.internal.matching.BuyerRate;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Packing;
 import org.calx.grid.internal.matching.PledgedHours;
@@ -81,7 +82,8 @@ public final class Matcher {
 
     /** The best match. @throws ApiException saying why there is none */
     public Quote quote(Demand demand) {
-        return match(demand, Sources.ALL, grid.providers::isAdmitted).quote();
+        Match match = match(demand, Sources.ALL, grid.providers::isAdmitted);
+        return pricing.buyerRate(match).quote(match);
     }
 
     /** The best match that has at least so much in all, for a buyer or for 0. @throws ApiException saying why there is none */
@@ -106,13 +108,14 @@ public final class Matcher {
                 minimum,
                 buyer == 0 ? Sources.ALL : sources(buyer),
                 grid.providers.forRental(buyer, providerId));
+        BuyerRate rate = pricing.buyerRate(match);
         Quoted.Quote quote = new Quoted.Quote(
-                match.quote(),
+                rate.quote(match),
                 grid.commission.quoted(),
-                LeavingFees.quote(grid, match),
+                LeavingFees.quote(grid, rate.reprice(match)),
                 Optional.of(true)
                         .filter(_ -> Packing.effect(match, grid.clock, grid.contracts) == Packing.Effect.JOINS));
-        return complete.apply(quote, pricing.taxBps(match));
+        return complete.apply(quote, rate.bps());
     }
 
     /** What a buyer's rental may take. Card credit does not buy resold hours. */
@@ -190,7 +193,8 @@ public final class Matcher {
                 .filter(match -> match.priceMicros() <= paidMicros(want).getOrDefault(match.cluster().id, 0L))
                 .map(Match::cluster);
         return Stream.concat(offered.filter(match -> home.orElse(match.cluster()) == match.cluster()), direct.stream())
-                .min(Comparator.comparingLong(Match::priceMicros));
+                .filter(match -> pricing.grossMicros(match) <= want.maxPriceMicros())
+                .min(Comparator.comparingLong(pricing::grossMicros));
     }
 
     /** Makes rentals see the lease book. */
@@ -348,7 +352,7 @@ public final class Matcher {
                     + " or bar your country or customers without an approved application";
         }
         return best(want.atAnyPrice(), sources, admits)
-                .map(match -> "the lowest price is " + Amounts.decimal(match.priceMicros()) + ", above your "
+                .map(match -> "the lowest price is " + Amounts.decimal(pricing.grossMicros(match)) + ", above your "
                         + Amounts.decimal(want.maxPriceMicros()))
                 .orElse("no cluster" + (want.region() == null ? "" : " in " + want.region()) + " has " + want.units()
                         + " " + want.model()

@@ -1,9 +1,11 @@
 package org.calx.grid.market;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.matching.BuyerRate;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.money.DealRates;
@@ -115,15 +117,44 @@ public final class Pricing {
                 .forLeaseMicros(cluster.accountId, priceMicros(cluster, lease.model, lease.tier), lease);
     }
 
-    /** The rate of VAT in the price of a match. Resold hours keep that of their first deal. */
-    Long taxBps(Match match) {
-        Lease resold = match.offer() != null && match.offer().order().isResale
-                ? match.offer().source()
-                : match.resold();
-        if (resold != null) {
-            return resold.taxBps;
+    /** The rates of VAT of a match. The price of resold hours keeps that of their first deal. */
+    BuyerRate buyerRate(Match match) {
+        Want want = match.want();
+        if (match.offer() != null && match.offer().order().isResale) {
+            return resaleRate(match.offer().source(), match.offer().order().accountId, want);
         }
-        return agreedRate(match.cluster(), match.want()).bps();
+        if (match.resold() != null) {
+            return resaleRate(match.resold(), match.resold().accountId, want);
+        }
+        long bps = agreedRate(match.cluster(), want).bps();
+        return new BuyerRate(bps, bps);
+    }
+
+    /** The price of a match with its buyer's VAT. */
+    long grossMicros(Match match) {
+        boolean isListed = match.offer() == null && match.resold() == null;
+        return isListed ? match.priceMicros() : buyerRate(match).grossMicros(match.priceMicros());
+    }
+
+    /** The rates of resold hours, whose buyer pays both the provider and the reseller. */
+    BuyerRate resaleRate(Lease source, int resellerId, Want want) {
+        List<Integer> sellerIds = List.of(grid.cluster(source.clusterId).accountId, resellerId);
+        return rate(source, sellerIds, want.purpose().accountId(), want.fromS(), want.toS());
+    }
+
+    /** The rates of the hours from a lease's end to a later time. */
+    BuyerRate extensionRate(Lease lease, long toS) {
+        return rate(lease, List.of(lease.seller), lease.accountId, lease.endS, toS);
+    }
+
+    private BuyerRate rate(Lease deal, List<Integer> sellerIds, int buyerId, long fromS, long toS) {
+        if (deal.taxBps == null) {
+            return new BuyerRate(null, null);
+        }
+        long bps = sellerIds.stream()
+                .mapToLong(sellerId -> DealRates.of(grid).maxBps(sellerId, buyerId, fromS, toS))
+                .reduce(deal.taxBps, Math::max);
+        return new BuyerRate(deal.taxBps, bps);
     }
 
     /** The price of a new lease without VAT. */
@@ -137,7 +168,8 @@ public final class Pricing {
 
     /** The price of machines that replace those of a lease, at the lease's rate of VAT. */
     long costMicros(Match match, Lease lease) {
-        return lease.atOwnRateMicros(match.priceMicros(), TaxRate.ofDeal(taxBps(match)));
+        return lease.atOwnRateMicros(
+                match.priceMicros(), TaxRate.ofDeal(buyerRate(match).dealBps()));
     }
 
     /** A price keeps its net value when the venue's rate changes, if its provider's sales have that rate. */

@@ -52,7 +52,7 @@ record RenewalRules(
         if (priceMicros <= renewal.priceMicros) {
             return Optional.of(() -> transactions.changed(lease).renewal.rise = null);
         }
-        return priceMicros <= renewal.acceptedPriceMicros
+        return lease.withHeldTaxMicros(priceMicros) <= renewal.acceptedPriceMicros
                 ? Optional.of(() -> fix(lease, priceMicros))
                 : Optional.empty();
     }
@@ -89,11 +89,12 @@ record RenewalRules(
     static Optional<String> warning(Lease lease) {
         return Optional.ofNullable(lease.renewal)
                 .map(renewal -> renewal.rise)
-                .filter(rise -> rise.priceMicros() > lease.renewal.acceptedPriceMicros && !lease.jobs.isEmpty())
+                .filter(rise -> lease.withHeldTaxMicros(rise.priceMicros()) > lease.renewal.acceptedPriceMicros
+                        && !lease.jobs.isEmpty())
                 .map(rise ->
                         "its price was fixed for 30 days, and the provider asks %1$s from %2$s; accept that with calx lease renew %3$d --max-price %1$s"
                                 .formatted(
-                                        Amounts.decimal(rise.priceMicros()),
+                                        Amounts.decimal(lease.withHeldTaxMicros(rise.priceMicros())),
                                         Instant.ofEpochSecond(rise.fromS()),
                                         lease.id));
     }

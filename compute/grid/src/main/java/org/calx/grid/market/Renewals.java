@@ -80,7 +80,9 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         return Optional.ofNullable(lease.renewal)
                 .filter(_ -> !lease.isOver())
                 .map(renewal -> terms(
-                        renewal.priceMicros, renewal.budgetMicros, lease.endS - lease.startS + lease.budgetLeftS()));
+                        lease.withHeldTaxMicros(renewal.priceMicros),
+                        renewal.budgetMicros,
+                        lease.endS - lease.startS + lease.budgetLeftS()));
     }
 
     private static RenewalTerms terms(long priceMicros, long budgetMicros, long seconds) {
@@ -166,6 +168,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             return;
         }
         lease.renewal.retryS = grid.nowS() + RETRY_S;
+        leases.extensions.updateTax(lease, lease.endS + STEP_S);
         long endS = lease.endS + Math.min(STEP_S, lease.budgetLeftS());
         long coveredS = coveredS(lease);
         if (coveredS <= lease.endS) {
@@ -183,7 +186,8 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             }
             grid.actor.set(lease.accountId, lease.userId);
             Optional<BigDecimal> maxPrice = Optional.ofNullable(lease.maxPriceMicros)
-                    .filter(_ -> lease.hasOfferPrice)
+                    .filter(_ -> lease.hasOfferPrice
+                            || lease.withHeldTaxMicros(lease.renewal.priceMicros) > lease.renewal.priceMicros)
                     .map(micros -> Math.max(micros, lease.renewal.acceptedPriceMicros))
                     .map(Amounts::decimal);
             leases.extensions.add(lease, new Extend(lease.id, endS, maxPrice), true);

@@ -1,5 +1,7 @@
 package org.calx.grid.money;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.Held;
 import org.calx.grid.internal.money.OutageHours;
@@ -14,7 +16,12 @@ import org.calx.model.ProtocolVersion;
 import org.calx.service.internal.tax.Gross;
 
 /** Adds a lease's sales to an entry, divided between the buyers of its rent, the seller, and the venue's commission and tax. */
-record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Posting posting) {
+record Proceeds(
+        Grid grid, Bills bills, OutageHours outageHours, Lease lease, Posting posting, Map<Flow, Long> addedTaxMicros) {
+    Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Posting posting) {
+        this(grid, bills, outageHours, lease, posting, new LinkedHashMap<>());
+    }
+
     /** Pays for usage, or claims a refund if it is negative. The payee pays the commission, and does not get it back with a refund. */
     void payUsage(Sale sale, Flow flow, Held from, long micros) {
         if (micros < 0) {
@@ -65,6 +72,22 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
         posting.pay(flow, from, ownMicros).pay(flow, Part.TAX, from, Commission.PAYEE_ID, taxMicros);
     }
 
+    /**
+     * Ends the entry's sales with their tax above the lease's rate. The buyer's held cash pays that, and what it lacks is owed.
+     *
+     * @param neededMicros the rent that must stay held for other hours
+     */
+    void payAddedTax(long neededMicros) {
+        Held rent = Held.rent(lease);
+        addedTaxMicros.forEach((flow, micros) -> {
+            // A preempted lease needs its cash for the time that it resumes.
+            boolean usesHold = flow.booking() == Flow.Booking.CHARGE && lease.preemptedS == 0;
+            long heldMicros = usesHold ? Math.clamp(rent.micros() - neededMicros, 0, micros) : 0;
+            posting.pay(flow, Part.ADDED_TAX, rent, flow.payeeId(), heldMicros)
+                    .owe(flow, Part.ADDED_TAX, flow.payeeId(), micros - heldMicros);
+        });
+    }
+
     /** Claims a payment back from its payee. */
     void refund(Sale sale, Flow paid, long micros) {
         if (isReturned(paid)) {
@@ -87,7 +110,7 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
         return isReturned(flow) ? from.micros() : sale.coveredMicros(flow.payerId(), flow.payeeId(), from.micros());
     }
 
-    /** Charges an amount at the lease's prices, and returns the part that held cash pays. Tax above the lease's rate is owed. */
+    /** Charges an amount at the lease's prices, and returns the charge without the part that {@link #payAddedTax} pays. */
     private long book(Sale sale, Flow flow, long micros, long commissionMicros) {
         if (isReturned(flow)) {
             sale.addWithoutSupply(flow.payerId(), micros);
@@ -96,7 +119,7 @@ record Proceeds(Grid grid, Bills bills, OutageHours outageHours, Lease lease, Po
         Gross charge = sale.charge(flow.payerId(), flow.payeeId(), micros);
         sale.add(flow.payerId(), flow.payeeId(), charge, commissionMicros);
         long addedMicros = Math.max(0, charge.micros() - micros);
-        posting.owe(flow, Part.ADDED_TAX, flow.payeeId(), addedMicros);
+        addedTaxMicros.merge(flow, addedMicros, Long::sum);
         if (addedMicros > 0 && flow.booking() == Flow.Booking.CHARGE) {
             grid.changed(lease).countAddedTax(addedMicros);
         }

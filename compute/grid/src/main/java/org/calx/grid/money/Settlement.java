@@ -141,6 +141,7 @@ public final class Settlement {
                 proceeds.payUsage(sale, flow, from, micros);
             }
         });
+        proceeds.payAddedTax(lease.valueMicros(lease.settledS, lease.endS));
         posting.post();
         // VAT that was held and not charged returns now. A preempted lease needs its cash for the time that it resumes.
         if (isUsage
@@ -263,6 +264,7 @@ public final class Settlement {
     }
 
     private void postFee(Lease lease, Map<Shares.Route, Long> totalsMicros, long fromS, long toS) {
+        long heldMicros = lease.heldMicros;
         BillItem item = journal.statements().item(lease, BillItem.Kind.FEE, grid.nowS(), 0);
         Posting posting = journal.begin(GridEntryType.RELEASE_FEE, lease)
                 .during(fromS, toS, 0)
@@ -274,6 +276,13 @@ public final class Settlement {
             // Rounding must not take more than the pocket has.
             proceeds.payFee(sale, flow(Purpose.FEE, route, from), from, Math.clamp(totalMicros, 0, from.micros()));
         });
+        // Held cash pays no more than the fee that the lease has shown.
+        long shownMicros = lease.withHeldTaxMicros(totalsMicros.entrySet().stream()
+                .filter(total -> total.getKey().payer() == Shares.BUYER)
+                .mapToLong(Map.Entry::getValue)
+                .sum());
+        long otherRentMicros = lease.valueMicros(lease.settledS, fromS) + lease.valueMicros(toS, lease.endS);
+        proceeds.payAddedTax(Math.max(otherRentMicros, heldMicros - shownMicros));
         posting.post();
     }
 
@@ -306,7 +315,8 @@ public final class Settlement {
 
     /** Returns the buyer's money that the unpaid time cannot need. Each payee's rounding may carry a micro. */
     public void releaseSurplus(Lease lease) {
-        long unpaidMicros = lease.valueMicros(lease.settledS, lease.endS);
+        long unpaidMicros =
+                lease.valueMicros(lease.settledS, lease.endS) + lease.heldTaxMicros(lease.settledS, lease.endS);
         long surplusMicros = lease.heldMicros - unpaidMicros - (unpaidMicros == 0 ? 0 : lease.paidMicros.size());
         if (surplusMicros > 0) {
             journal.release(Purpose.RENT, Held.rent(lease), surplusMicros);

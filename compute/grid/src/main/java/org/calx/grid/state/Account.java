@@ -45,6 +45,9 @@ public final class Account extends Document {
     /** The VAT that the venue has paid it by bank, by each transfer's reference. */
     public Map<String, Long> taxTransfersMicros = new TreeMap<>();
 
+    /** The VAT that the venue owes it and that no buyer has paid. Only a bank transfer pays that. */
+    public long unfundedTaxMicros;
+
     /** Whether damages under a firm contract have exceeded its security. It then rents nothing while it owes anything. */
     public boolean hasContractClaims;
 

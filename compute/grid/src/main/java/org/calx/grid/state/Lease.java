@@ -72,6 +72,9 @@ public final class Lease extends Document {
     /** The rate of VAT that its prices include, in hundredths of a percent; null for a deal of release 0.6 or earlier. */
     public Long taxBps;
 
+    /** The rate of VAT that is held for its hours from each time on. It is empty until hours are bought above {@link #taxBps}. */
+    public TreeMap<Long, Long> heldTaxBps = new TreeMap<>();
+
     /** The VAT that its buyer has been charged beyond what its prices include. */
     public long addedTaxMicros;
 
@@ -170,7 +173,7 @@ public final class Lease extends Document {
     /** Whether a running offer has priced any of its hours, so that its price is not one at which it may renew. */
     public boolean hasOfferPrice;
 
-    /** The price limit of its job or service, which a renewal keeps to after an offer; null for none. */
+    /** The price limit of its job or service, which a renewal keeps to after an offer or at a higher rate of VAT; null for none. */
     public Long maxPriceMicros;
 
     /** The first lease of its hours, if it was resold or split off; otherwise 0. */
@@ -408,9 +411,43 @@ public final class Lease extends Document {
         taxBps = bps;
     }
 
+    /** Sets the rate of VAT that is held for its hours from a time on, unless that is null. Returns whether it has changed. */
+    public boolean holdTaxFrom(long fromS, Long bps) {
+        if (bps == null || bps.equals(lastHeldTaxBps()) && heldTaxBps.higherKey(fromS) == null) {
+            return false;
+        }
+        heldTaxBps.tailMap(fromS).clear();
+        heldTaxBps.put(fromS, bps);
+        return true;
+    }
+
+    private Long lastHeldTaxBps() {
+        return heldTaxBps.isEmpty() ? taxBps : heldTaxBps.lastEntry().getValue();
+    }
+
+    /** Returns one of its prices with the VAT that is held for its latest hours. */
+    public long withHeldTaxMicros(long priceMicros) {
+        return TaxRate.ofDeal(taxBps).convertMicros(priceMicros, TaxRate.ofDeal(lastHeldTaxBps()));
+    }
+
+    /** Returns the VAT to hold for an interval, beyond what its prices include. */
+    public long heldTaxMicros(long fromS, long toS) {
+        long micros = 0;
+        long untilS = toS;
+        for (Map.Entry<Long, Long> rate : heldTaxBps.descendingMap().entrySet()) {
+            long sinceS = Math.max(fromS, rate.getKey());
+            if (sinceS < untilS) {
+                long rentMicros = valueMicros(sinceS, untilS);
+                micros += TaxRate.ofDeal(taxBps).convertMicros(rentMicros, new TaxRate(rate.getValue())) - rentMicros;
+                untilS = sinceS;
+            }
+        }
+        return micros;
+    }
+
     /** What all its hours count against a budget. */
     public long budgetedMicros() {
-        return valueMicros(startS, endS) + addedTaxMicros;
+        return valueMicros(startS, endS) + addedTaxMicros + heldTaxMicros(settledS, endS);
     }
 
     /** The most that an interval can cost the buyer, rounded up. */
@@ -497,7 +534,9 @@ public final class Lease extends Document {
 
     /** How much time its budget can still add. */
     public long budgetLeftS() {
-        return renewal == null ? 0 : LeaseUse.affordableS(budgetLeftMicros(), renewal.priceMicros, units);
+        return renewal == null
+                ? 0
+                : LeaseUse.affordableS(budgetLeftMicros(), withHeldTaxMicros(renewal.priceMicros), units);
     }
 
     /** Whether a workload's lease has run out only because nobody was there to renew it. */

@@ -35,13 +35,13 @@ class NetOfTaxTest extends PriceStoryBase {
         Client investor = customer();
         Client provider = provider("2.975");
         provider("2.975");
-        provider("2.975");
+        register(provider("2.975"), "DE", "DE222222222");
         List<Client> renters =
                 IntStream.range(0, RENTERS).mapToObj(_ -> customer()).toList();
         Client officer = venue.client(0, "compliance");
         IntStream.rangeClosed(1, accounts).forEach(account -> approve(officer, account));
         Client german = renters.get(0);
-        Client french = renters.get(1);
+        Client french = renters.getLast();
         register(german, "DE", "DE111111111");
         register(french, "FR", FRENCH);
         moveTo(1, "09:00");
@@ -67,6 +67,16 @@ class NetOfTaxTest extends PriceStoryBase {
         assertThat(call(german, "private/grid.issue_open_papers", "").toString())
                 .contains("DE111111111", "30.40")
                 .doesNotContain(FRENCH);
+        payProviderTax();
+    }
+
+    /** The last provider has the French buyer, and charges the venue 19 % of 156. Its other buyers' commissions pay none of that. */
+    private void payProviderTax() {
+        String list = "venue books provider-tax list --dir DIR";
+        assertThat(venue.succeed(list)).contains("account 4 is owed 29.64");
+        assertThat(venue.succeed("venue books provider-tax pay 4 --amount 20 --reference VAT-1 --dir DIR"))
+                .contains("account 4 is owed 9.64");
+        assertThat(venue.succeed(list)).contains("account 4 is owed 9.64");
     }
 
     /** Sells the net rent of one lease, less the commission of 2.5 %. */

@@ -1,5 +1,7 @@
 package org.calx.grid.internal.accounts;
 
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.YearMonth;
 import java.time.ZoneOffset;
@@ -27,9 +29,9 @@ public record MonthUsage(
         Table<Lease> leases,
         Table<Conversion> conversions) {
     private static final String CHARGES = """
-            SELECT model, SUM(unit_s), SUM(c.micros - COALESCE(t.micros, 0)), all_in_micros, kind, SUM(c.micros)
+            SELECT model, SUM(unit_s), SUM(c.micros - COALESCE(t.micros, 0)), all_in_micros, kind, SUM(c.micros), traded_lease.lease
             FROM charge c LEFT JOIN traded_lease USING (lease) LEFT JOIN charge_tax t ON t.charge = c.id
-            WHERE account = ? AND booked_s >= ? GROUP BY model, all_in_micros, kind""";
+            WHERE account = ? AND booked_s >= ? GROUP BY model, all_in_micros, kind, traded_lease.lease""";
 
     private static final String CONVERSIONS = "SELECT id FROM conversion WHERE account = ? OR counterparty = ?";
 
@@ -67,10 +69,10 @@ public record MonthUsage(
                         CHARGES,
                         row -> {
                             long unitS = row.getLong(2);
-                            long netMicros = row.getLong(3);
+
                             long gainMicros = row.getObject(4) == null || unitS == 0
                                     ? 0
-                                    : netMicros - ContractValue.valueMicros(row.getLong(4), unitS);
+                                    : rentMicros(row) - ContractValue.valueMicros(row.getLong(4), unitS);
                             return Map.entry(row.getString(1), new Sum(unitS, row.getLong(6), -gainMicros));
                         },
                         accountId,
@@ -89,6 +91,12 @@ public record MonthUsage(
             }
         }
         return sums;
+    }
+
+    /** The charges that compare with a hedged price. That is net, except in a deal of release 0.6 or earlier. */
+    private long rentMicros(ResultSet row) throws SQLException {
+        boolean isNet = leases.find(row.getLong(7)).orElseThrow().taxBps != null;
+        return isNet ? row.getLong(3) : row.getLong(6);
     }
 
     private static long gainMicros(Conversion conversion) {

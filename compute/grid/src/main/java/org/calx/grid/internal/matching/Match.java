@@ -45,6 +45,10 @@ public record Match(
     }
 
     public Quote quote() {
+        return quote(totalMicros());
+    }
+
+    Quote quote(long totalMicros) {
         return new Quote(
                 cluster.name,
                 cluster.region,
@@ -54,7 +58,7 @@ public record Match(
                 want.fromS(),
                 want.toS(),
                 Amounts.decimal(priceMicros),
-                Amounts.decimal(totalMicros()));
+                Amounts.decimal(totalMicros));
     }
 
     /** A lease of these machines, not yet stored. */

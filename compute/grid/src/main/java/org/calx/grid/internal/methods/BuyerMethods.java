@@ -228,7 +228,9 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods, AccountNa
                 (caller, request) -> {
                     Lease lease = grid.leases.owned(caller.accountId(), request.leaseId());
                     return service.pricesFor(caller.accountId())
-                            .addTo(service.leases.quoteExtensionTerms(lease, request), lease.taxBps);
+                            .addTo(
+                                    service.leases.quoteExtensionTerms(lease, request),
+                                    service.leases.extensionTaxBps(lease, request));
                 });
         methods.inMemory(
                 list(

@@ -30,11 +30,16 @@ public record DealRates(Transactions transactions, TaxRules rules, long nowS) {
      * least the listed one, because a buyer that pays no VAT can change its details.
      */
     public TaxRate agreed(int providerId, int buyerId, long fromS, long toS) {
-        long bps = listed(providerId).bps();
+        return new TaxRate(Math.max(listed(providerId).bps(), maxBps(providerId, buyerId, fromS, toS)));
+    }
+
+    /** Returns the highest rate that a buyer is known to pay for an interval, in hundredths of a percent. */
+    public long maxBps(int providerId, int buyerId, long fromS, long toS) {
+        long bps = 0;
         for (long atS = fromS; atS < toS; atS = rules.nextChangeS(atS)) {
             bps = Math.max(bps, rent(providerId, buyerId, atS).bps());
         }
-        return new TaxRate(bps);
+        return bps;
     }
 
     /** Returns a provider's listed price at the rate of an open lease. */

@@ -30,7 +30,7 @@ public final class Posting {
         COMMISSION,
         /** Tax that the venue keeps back from the payee. */
         TAX,
-        /** Tax above the rate that the deal's price includes, for which no cash is held. */
+        /** Tax above the rate that the deal's price includes. */
         ADDED_TAX,
         /** Commission that stays with the payee, because the venue owes it tax. */
         RETURNED_TAX,

@@ -19,8 +19,8 @@ import org.calx.view.MarketView;
 
 /**
  * The tax that a venue as principal keeps back from providers: what it owes on their rent, beyond what they charge it. It goes the way of
- * the commission, to an account that cannot pay, so tax that the venue owes a provider is set off against its next
- * commissions, or paid by bank.
+ * the commission, to an account that cannot pay, so tax that was kept back from refunded rent is set off against the provider's next
+ * payments. Tax that no buyer has paid is never set off: the operator checks it, and pays it by bank.
  */
 public record ProviderTax(
         Transactions transactions, GridClock clock, ServiceRuntime runtime, MarketPolicy policy, Customers customers) {
@@ -64,6 +64,7 @@ public record ProviderTax(
                     .taxTransfersMicros
                     .put(transfer.reference(), micros);
             add(providerId, micros);
+            addUnfunded(providerId, -micros);
         } else if (recordedMicros != micros) {
             throw ApiException.invalid("reference", "was already used with other parameters");
         }
@@ -80,6 +81,12 @@ public record ProviderTax(
         add(providerId, keptMicros);
     }
 
+    /** Changes the part of the venue's debt that no buyer has paid. What is refunded beyond that part is kept back like any due tax. */
+    void addUnfunded(int providerId, long micros) {
+        Account provider = transactions.changed(customers.account(providerId));
+        provider.unfundedTaxMicros = Math.max(0, provider.unfundedTaxMicros + micros);
+    }
+
     /**
      * Takes what is due from a payment to a provider. The caller pays it to {@code Commission.PAYEE_ID}.
      *
@@ -92,7 +99,8 @@ public record ProviderTax(
             // The exchange takes no payments for the venue yet, so the tax waits for the upgrade.
             return 0;
         }
-        long dueMicros = dueMicros(providerId);
+        Account provider = customers.accounts().get(providerId);
+        long dueMicros = dueMicros(providerId) + (provider == null ? 0 : provider.unfundedTaxMicros);
         long micros = Math.clamp(dueMicros, -commissionMicros, Math.max(0, maxMicros));
         post(TaxAccount.COMMISSIONS, TaxAccount.PROVIDER_TAX, micros);
         add(providerId, -micros);

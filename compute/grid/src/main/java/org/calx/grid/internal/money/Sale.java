@@ -205,6 +205,9 @@ public final class Sale {
                             Posting.PURCHASE),
                     micros - commissionMicros - keptMicros);
             providerTax.onSale(payee, commissionMicros, keptMicros);
+            if (terms.sale.bps() < terms.purchase.bps()) {
+                providerTax.addUnfunded(payee, -keptMicros);
+            }
         }
         unlistedUnitS = 0;
         if (payer != payee) {

@@ -88,7 +88,8 @@ record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> l
                         .renewAsReplica(valueMicros(lease), renewals.priceMicros(lease), service.maxPriceMicros);
             }
             if (isShort(service, lease)) {
-                long stepMicros = Amounts.valueMicros(lease.renewal.priceMicros, lease.units, Renewals.STEP_S);
+                long stepMicros = Amounts.valueMicros(
+                        lease.withHeldTaxMicros(lease.renewal.priceMicros), lease.units, Renewals.STEP_S);
                 long grantedMicros = Math.min(stepMicros, freeMicros(service));
                 transactions.changed(lease).renewal.budgetMicros = valueMicros(lease) + grantedMicros;
             }

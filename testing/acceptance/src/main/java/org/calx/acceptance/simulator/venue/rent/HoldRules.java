@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.rent;
 
+import java.util.Map;
 import org.calx.grid.api.Hedging.ConversionState;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
@@ -42,12 +43,14 @@ record HoldRules(Commit commit) {
 
     private void checkRequest(Lease before, Lease lease) {
         long micros = lease.pendingEndS > 0
-                ? Hours.rentMicros(lease, lease.endS, lease.pendingEndS)
-                : Hours.rentMicros(lease, lease.settledS, lease.endS) - lease.heldMicros;
+                ? extensionMicros(lease)
+                : Hours.rentMicros(lease, lease.settledS, lease.endS)
+                        + addedTaxMicros(lease, lease.settledS)
+                        - lease.heldMicros;
         Conversion conversion =
                 lease.origin == Lease.Origin.HEDGE ? commit.store.conversions.get(lease.sourceId) : null;
         if (conversion == null || conversion.dueByS == 0) {
-            long settledMicros = Math.max(0, unusedMicros(before, lease));
+            long settledMicros = unusedMicros(before, lease);
             commit.requireWithin(
                     "grid.rent_hold",
                     lease,
@@ -74,11 +77,37 @@ record HoldRules(Commit commit) {
         }
     }
 
+    /** Added hours are held with their buyer's tax, if that is above the lease's. Rates only rise, and a disk keeps its price. */
+    private long extensionMicros(Lease lease) {
+        long includedBps = Vat.includedBps(lease);
+        long buyersBps = lease.origin == Lease.Origin.DISK
+                ? 0
+                : new Taxes(commit).rentBps(lease.seller, lease.accountId, lease.pendingEndS - 1);
+        return Vat.convertMicros(
+                Hours.rentMicros(lease, lease.endS, lease.pendingEndS), includedBps, Math.max(includedBps, buyersBps));
+    }
+
+    /** The tax above a lease's own rate at which its hours after a time were bought. */
+    private static long addedTaxMicros(Lease lease, long afterS) {
+        long micros = 0;
+        long toS = lease.endS;
+        for (Map.Entry<Long, Long> rate : lease.heldTaxBps.descendingMap().entrySet()) {
+            long fromS = Math.min(toS, Math.max(afterS, rate.getKey()));
+            long rentMicros = Hours.rentMicros(lease, fromS, toS);
+            micros += Vat.convertMicros(rentMicros, Vat.includedBps(lease), rate.getValue()) - rentMicros;
+            toS = fromS;
+        }
+        return micros;
+    }
+
     /** The rent of the time that this commit has settled without paying it. It stays held until the next release. */
     private long unusedMicros(Lease before, Lease lease) {
-        return Hours.rentMicros(lease, before.settledS, lease.settledS)
-                - GridStore.sumMicros(commit.entries(GridEntryType.USAGE, lease), leg -> "rent"
-                        .equals(leg.from().name()));
+        long heldMicros = Hours.rentMicros(lease, before.settledS, lease.settledS)
+                + addedTaxMicros(lease, before.settledS)
+                - addedTaxMicros(lease, lease.settledS);
+        long paidMicros = GridStore.sumMicros(commit.entries(GridEntryType.USAGE, lease), leg -> "rent"
+                .equals(leg.from().name()));
+        return Math.max(0, heldMicros - paidMicros);
     }
 
     /** The unsettled time is always held, and nothing more stays when a lease is funded, shortened or ended. */
@@ -99,7 +128,7 @@ record HoldRules(Commit commit) {
                 || lease.origin == Lease.Origin.BID && before.state == LeaseState.PENDING;
         long roundingMicros = lease.pricesMicros.size() + lease.paidMicros.size();
         long maxMicros = isTrimmed
-                ? neededMicros + unusedMicros(before, lease)
+                ? neededMicros + addedTaxMicros(lease, lease.settledS) + unusedMicros(before, lease)
                 : before.heldMicros + before.pendingMicros + fundedMicros(lease);
         commit.requireWithin(
                 "wrong-held-rent",

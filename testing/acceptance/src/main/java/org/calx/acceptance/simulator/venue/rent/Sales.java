@@ -53,7 +53,7 @@ final class Sales {
                     ? taxes.commissionBaseMicros(sale) * commit.shown.commissionBps / ShownTerms.WHOLE_BPS
                     : 0;
             long chargeMicros = taxes.sell(sale, commissionMicros);
-            // No cash is held for tax above the deal's rate.
+            // Tax above the deal's rate goes to the seller whole, from held cash or as a debt.
             netMicros = Math.min(chargeMicros, sale.micros);
             expect(sale, Commit.TAX, sale.payeeId, chargeMicros - netMicros);
             long taxMicros = taxes.take(sale.payeeId, -commissionMicros, netMicros - commissionMicros);

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import org.calx.acceptance.simulator.venue.money.TaxArea;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.state.Account;
 import org.calx.service.internal.tax.BillingRegister;
 
 /** The VAT of a commit's sales: what the bills state, and what a venue as principal keeps back from sellers. */
@@ -20,6 +21,7 @@ final class Taxes {
     private final Commit commit;
     private final Setup setup;
     private final Map<Integer, Long> dueMicros = new TreeMap<>();
+    private final Map<Integer, Long> unfundedMicros = new TreeMap<>();
     private long billedMicros;
     private int sales;
 
@@ -76,7 +78,7 @@ final class Taxes {
         return rentBps(sale.payeeId(), sale.payerId(), sale.suppliedS());
     }
 
-    private long rentBps(int sellerId, int buyerId, long timeS) {
+    long rentBps(int sellerId, int buyerId, long timeS) {
         return rateBps(isPrincipal() ? venue() : status(sellerId), status(buyerId), timeS);
     }
 
@@ -123,12 +125,16 @@ final class Taxes {
         long keptBps = isPrincipal() && !isIncluded ? rates.saleBps - rates.purchaseBps : 0;
         sales++;
         billedMicros += sale.isBilled() ? micros * rates.saleBps / grossBps : 0;
-        dueMicros.put(sale.payeeId(), dueMicros(sale.payeeId()) + (micros - commissionMicros) * keptBps / grossBps);
+        long keptMicros = (micros - commissionMicros) * keptBps / grossBps;
+        dueMicros.put(sale.payeeId(), dueMicros(sale.payeeId()) + keptMicros);
+        if (keptBps < 0) {
+            unfundedMicros.put(sale.payeeId(), Math.max(0, unfundedMicros(sale.payeeId()) - keptMicros));
+        }
     }
 
     /** Takes a seller's due tax within bounds. It is negative if the venue has kept back too much. */
     long take(int sellerId, long minMicros, long maxMicros) {
-        long micros = Math.clamp(dueMicros(sellerId), minMicros, maxMicros);
+        long micros = Math.clamp(dueMicros(sellerId) + unfundedMicros(sellerId), minMicros, maxMicros);
         dueMicros.put(sellerId, dueMicros(sellerId) - micros);
         return micros;
     }
@@ -141,6 +147,8 @@ final class Taxes {
                         .mapToLong(Mirror.Change::after)
                         .sum(),
                 billedMicros);
+        unfundedMicros.forEach((sellerId, micros) -> compare(
+                "the bank transfer to account " + sellerId, commit.store.account(sellerId).unfundedTaxMicros, micros));
         dueMicros.forEach((sellerId, micros) -> compare(
                 "account " + sellerId,
                 Objects.requireNonNullElse(commit.store.dueTaxMicros.get(sellerId), 0L),
@@ -156,6 +164,12 @@ final class Taxes {
     private long dueMicros(int sellerId) {
         return dueMicros.getOrDefault(
                 sellerId, Objects.requireNonNullElse(commit.store.dueTaxMicros.before(sellerId), 0L));
+    }
+
+    /** The tax that a seller has charged the venue and that no buyer has paid. It waits for the operator. */
+    private long unfundedMicros(int sellerId) {
+        Account before = commit.store.accounts.before(sellerId);
+        return unfundedMicros.getOrDefault(sellerId, before == null ? 0 : before.unfundedTaxMicros);
     }
 
     private boolean isPrincipal() {
