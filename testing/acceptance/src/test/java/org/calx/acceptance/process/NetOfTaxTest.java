@@ -34,6 +34,8 @@ class NetOfTaxTest extends PriceStoryBase {
         agents = new HttpRpc(venue.url());
         Client investor = customer();
         Client provider = provider("2.975");
+        allowFinance(investor);
+        allowFinance(provider);
         provider("2.975");
         register(provider("2.975"), "DE", "DE222222222");
         List<Client> renters =
@@ -89,13 +91,17 @@ class NetOfTaxTest extends PriceStoryBase {
                 "private/finance.offer_lease_receivable",
                 "'request_id': 's', 'terms': {'lease': %s, 'face': 156}",
                 signed);
-        call(
-                investor,
-                "private/calx.set_allowance",
-                "'currency': 'USD', 'amount': 156, 'agent_id': %s",
-                call(investor, "public/finance.get_info", "").get("agent_id"));
+
         call(investor, "private/finance.buy_lease_receivable", "'request_id': 'b', 'id': %s", offer.findValue("id"));
         moveTo(1, "09:10");
+    }
+
+    private static void allowFinance(Client party) {
+        call(
+                party,
+                "private/calx.set_allowance",
+                "'currency': 'USD', 'amount': 156, 'agent_id': %s",
+                call(party, "public/finance.get_info", "").get("agent_id"));
     }
 
     private static double billed(Client buyer) {
