@@ -94,7 +94,7 @@ final class ContractTexts {
                 ? new Text(
                         DEFAULTS,
                         "Loan {id}: its GPUs have a new claim\nThe borrower has let or offered their hours, or sold their rent. That takes {amount} {currency} off their value. The loan shows its claims and covenants.",
-                        "贷款 {id}：抵押的 GPU 上新增了一项权利\n借款人已出租或挂出其卡时，或已出售其租金，抵押品价值因此减少 {amount} {currency}。各项权利和财务约束见贷款页面。")
+                        "贷款 {id}：抵押的 GPU 上新增了一项权利\n借款人已出租或挂出其卡时，或已出售其租金，担保品价值因此减少 {amount} {currency}。各项权利和财务约束见贷款页面。")
                 : new Text(
                         DEFAULTS,
                         "Loan {id} breaches a covenant\nThe borrower can cure the breach until {due}, and the lender can waive it.",
