@@ -23,13 +23,10 @@ public final class PrintLogReader {
     /** An input that the last run read. */
     public record Input(String sha256, Path path) {}
 
-    /** Enough for over ten years of daily prints, in about 4 MB. */
+    /** Enough for over ten years of daily prints, in about 6 MB. */
     private static final int MAX_VERIFIED_LINES = 16_384;
 
-    /**
-     * The hash and signature of lines that this process has verified, since a venue reads its whole log after each print. A hash
-     * covers all earlier lines, and so the run's key too.
-     */
+    /** The key, hash and signature of lines that this process has verified, since a venue reads its whole log after each print. */
     private static final Set<String> VERIFIED_LINES = ConcurrentHashMap.newKeySet();
 
     private final List<String> faults = new ArrayList<>();
@@ -113,7 +110,7 @@ public final class PrintLogReader {
     }
 
     private boolean isSigned(PrintLine line) {
-        String signedHash = line.hash() + line.signature();
+        String signedHash = publicKey + "," + line.hash() + "," + line.signature();
         if (VERIFIED_LINES.contains(signedHash)) {
             return true;
         }
