@@ -10,7 +10,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.calx.service.supervisor.FreePorts;
+import org.calx.report.Ports;
 import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
@@ -49,7 +49,7 @@ class DemoYearTest {
         // The demo replaces the addresses, and keeps the rest.
         Files.writeString(
                 Files.createDirectory(folder.resolve("demo")).resolve("venue.conf"),
-                "http = \"127.0.0.1:0\", nodes = [\"127.0.0.1:%d\"]\n".formatted(FreePorts.find(1)) + FEWER_CONTRACTS);
+                "http = \"127.0.0.1:0\", nodes = [\"127.0.0.1:%d\"]\n".formatted(Ports.next()) + FEWER_CONTRACTS);
         LocalDate end;
         try (Running demo = start()) {
             String url = demo.awaitLine("listening ");
