@@ -54,12 +54,20 @@ class NetOfTaxTest extends PriceStoryBase {
                     "private/grid.rent",
                     "'model': 'H100', 'gpus': 8, 'hours': 8, 'request_id': 'r', 'max_price': 2.975");
         }
+        // A simulated cluster reports a lease only from when it learns of it.
+        Poll.slowlyUntil("all leases run from their first second", () -> {
+            clusters.forEach(SimulatedCluster::tick);
+            return clusters.stream()
+                            .mapToInt(cluster -> cluster.plan().leases().size())
+                            .sum()
+                    == RENTERS;
+        });
         moveTo(1, "09:01");
         sellRent(provider, investor);
         moveTo(1, "18:00");
         moveTo(1, "20:30");
         Poll.slowlyUntil("the index of rents is net", () -> prints().contains(",H100-RENT,2.500000,"));
-        moveTo(2, "02:00");
+        moveTo(2, "03:00");
 
         Poll.slowlyUntil("64 hours are billed", () -> billed(german) == 190.40 && billed(french) == 160);
         assertThat(call(investor, "private/grid.get_fleet", "").get("earned").decimalValue())
