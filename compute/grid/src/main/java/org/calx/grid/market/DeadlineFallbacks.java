@@ -11,9 +11,9 @@ import org.calx.fleet.internal.deadline.DeadlineGuard;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Match;
-import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.state.JobDeadline;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -63,7 +63,7 @@ record DeadlineFallbacks(JobMatcher machines, Job job, Wish wish) {
     JobChoices.Picked pick() {
         long nowS = machines.grid().nowS();
         // Within the notice, a fallback is free to give back, and displaces no running workload.
-        long waitS = Math.clamp(job.deadline.dueS - job.deadline.fallbackS() - nowS, 0, Tenancy.NOTICE_S - 1);
+        long waitS = Math.clamp(job.deadline.dueS - job.deadline.fallbackS() - nowS, 0, MarketPolicy.NOTICE_S - 1);
         List<Long> startsS = LongStream.rangeClosed(0, STEPS)
                 .mapToObj(step -> nowS + waitS * step / STEPS)
                 .distinct()

@@ -28,8 +28,8 @@ import org.calx.grid.internal.matching.PledgedHours;
 import org.calx.grid.internal.matching.Purpose;
 import org.calx.grid.internal.matching.RunningOffers;
 import org.calx.grid.internal.matching.Slices;
-import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -227,7 +227,7 @@ public final class Matcher {
         Map<Long, Long> paidMicros = paidMicros(want);
         // A sale of a few hours is not worth a tenant. A longer one goes by price, so that a busy provider can compete
         // for it.
-        boolean isShort = !want.purpose().isWorkload() && want.toS() - want.fromS() < Tenancy.NOTICE_S;
+        boolean isShort = !want.purpose().isWorkload() && want.toS() - want.fromS() < MarketPolicy.NOTICE_S;
         Match best = null;
         Packing.Effect bestEffect = null;
         for (Ask ask : asks) {
@@ -360,7 +360,7 @@ public final class Matcher {
                         + (want.grade() == GradeClass.C ? "" : ", in grade " + want.grade())
                         + (want.tier() == Tier.GUARANTEED ? ", with a bond to guarantee them" : "") + closures(want)
                         + stoppedSales(want)
-                        + (want.fromS() > grid.nowS() && want.fromS() < grid.nowS() + Tenancy.NOTICE_S
+                        + (want.fromS() > grid.nowS() && want.fromS() < grid.nowS() + MarketPolicy.NOTICE_S
                                 ? "; GPUs that run a workload are sold only " + Quoted.NOTICE_DAYS
                                         + " days ahead or more"
                                 : ""));

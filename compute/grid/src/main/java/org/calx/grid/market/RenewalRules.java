@@ -7,6 +7,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.LeaseStates;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Parties;
 import org.calx.grid.internal.state.Supply;
 import org.calx.grid.internal.state.Transactions;
@@ -39,10 +40,10 @@ record RenewalRules(
         Renewal.Rise rise = renewal.rise;
         if (rise == null) {
             long fromS = Math.max(fixedToS(lease), lease.endS - Tenancy.STEP_S);
-            return nowS + Tenancy.NOTICE_S >= fromS
+            return nowS + MarketPolicy.NOTICE_S >= fromS
                             && !lease.use.isOwnHoursOnly
                             && askedMicros(lease) > renewal.priceMicros
-                    ? Optional.of(() -> announce(lease, nowS + Tenancy.NOTICE_S))
+                    ? Optional.of(() -> announce(lease, nowS + MarketPolicy.NOTICE_S))
                     : Optional.empty();
         }
         if (nowS < rise.fromS()) {
@@ -100,7 +101,7 @@ record RenewalRules(
     }
 
     private static long fixedToS(Lease lease) {
-        return Math.max(lease.startS, lease.renewal == null ? 0 : lease.renewal.fixedS) + Tenancy.FIXED_PRICE_S;
+        return Math.max(lease.startS, lease.renewal == null ? 0 : lease.renewal.fixedS) + MarketPolicy.FIXED_PRICE_S;
     }
 
     /** What new buyers pay. */

@@ -8,9 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.FirmContract;
+import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Job;
@@ -24,17 +24,12 @@ import org.calx.grid.state.Table;
  * claim. Claims are derived from the node's bookings, so nothing is stored, and the cost does not grow with the fleet. Changes nothing.
  */
 public final class Tenancy {
-    /** No sale takes a workload's GPUs sooner than this. */
-    public static final long NOTICE_S = Duration.ofDays(Quoted.NOTICE_DAYS).toSeconds();
 
     /** How much a renewal adds. */
     public static final long STEP_S = Amounts.HOUR_S;
 
     /** A workload's default budget pays for this long. */
     public static final long DEFAULT_BUDGET_S = Duration.ofDays(7).toSeconds();
-
-    /** A provider is bound to a workload's price this long. */
-    public static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
 
     public static final long NEVER = Long.MAX_VALUE;
 
@@ -120,7 +115,7 @@ public final class Tenancy {
             for (Tenant tenant : claims(atS)) {
                 int open = Math.max(0, tenant.units - unitsOf(tenant.booking, own));
                 claimed += open;
-                kept += atS >= nowS + NOTICE_S || isSold && tenant.hasNoticeFor(atS) ? 0 : open;
+                kept += atS >= nowS + MarketPolicy.NOTICE_S || isSold && tenant.hasNoticeFor(atS) ? 0 : open;
             }
             units = atS < want.toS() ? Math.min(units, free - kept) : units;
             if (units <= 0) {

@@ -1,10 +1,11 @@
 package org.calx.grid.internal.state;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Needing;
-import org.calx.grid.internal.matching.Tenancy;
+import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Settings;
 import org.calx.service.Vat;
@@ -12,6 +13,12 @@ import org.calx.service.internal.tax.TaxRules;
 
 /** A read-only view of what the operator has configured. The values are public fields of {@link Grid}, and are set after its construction. */
 public final class MarketPolicy {
+    /** No sale takes a workload's GPUs sooner than this. */
+    public static final long NOTICE_S = Duration.ofDays(Quoted.NOTICE_DAYS).toSeconds();
+
+    /** A provider is bound to a workload's price this long. */
+    public static final long FIXED_PRICE_S = Duration.ofDays(30).toSeconds();
+
     private final Grid grid;
 
     /** Reads this grid's configuration. */
@@ -46,7 +53,7 @@ public final class MarketPolicy {
 
     /** Returns from when the hours of a job that is booked now cost the release fee; {@link Long#MAX_VALUE} for never. */
     public long jobCommitsFromS(long nowS, long startS) {
-        long fromS = startS > nowS + Tenancy.NOTICE_S ? startS : nowS + Tenancy.FIXED_PRICE_S;
+        long fromS = startS > nowS + NOTICE_S ? startS : nowS + FIXED_PRICE_S;
         return hasFirmLeases() ? fromS : Long.MAX_VALUE;
     }
 
