@@ -7,6 +7,8 @@ async function sendTicket(user, address, contract) {
   await page.getByTestId('instrument').filter({ hasText: contract }).waitFor();
   await page.locator('[data-testid=book] [data-side=ask] button').first().waitFor();
   await page.getByTestId('fate').waitFor();
+  // The order's margin appears above the button, and moves it.
+  await untilAnswered(page);
   await assertAccepted(page, 'private/buy', async () => {
     await page.getByTestId('submit').click();
     await page.locator('[data-testid=outcome][data-kind]').waitFor();
