@@ -59,6 +59,10 @@ final class SimulatedCredit implements AutoCloseable {
     private static final BigDecimal COMMITMENT = new BigDecimal("80000");
     private static final BigDecimal SENIOR_SHARE = new BigDecimal("0.8");
     private static final BigDecimal SENIOR_UNITS = COMMITMENT.multiply(SENIOR_SHARE);
+
+    /** A visitor's form buys a whole offer by default, which must leave units for the next one. */
+    private static final long MAX_OFFERED_UNITS = 4_000;
+
     private static final int PRICE_DIGITS = 4;
     private static final BigDecimal CURE = new BigDecimal("10000");
 
@@ -254,7 +258,8 @@ final class SimulatedCredit implements AutoCloseable {
                     call(
                             lender,
                             "finance.offer_units",
-                            new OfferUnits(requestId(), held.symbol(), held.units(), price));
+                            new OfferUnits(
+                                    requestId(), held.symbol(), Math.min(held.units(), MAX_OFFERED_UNITS), price));
                 }
             }
         }
