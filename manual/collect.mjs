@@ -5,24 +5,35 @@ import { dirname, join, relative, resolve } from 'node:path';
 const ROOT = resolve('..');
 const DOCS = join(ROOT, 'docs');
 const SOURCE = resolve('target/source');
+const GENERATED = resolve('target/reference');
 const ROOT_PAGES = ['ARCHITECTURE.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'];
 const LINK = /(!?)\[([^\]]*)\]\((?![a-z]+:|#)([^)#\s]+)(#[^)\s]*)?\)/g;
+
+if (!existsSync(GENERATED)) {
+  console.error('The reference has not been generated. Run ./calx build.');
+  process.exit(1);
+}
+
+const filesIn = (folder) =>
+  readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
+
+/** Each generated file by its place in docs/, where it replaces the short page that a Git host shows. */
+const generated = new Map(filesIn(GENERATED).map((file) => [join(DOCS, 'reference', relative(GENERATED, file)), file]));
 
 /** Where each file of the manual goes. */
 const targets = new Map([
   ...ROOT_PAGES.map((name) => [join(ROOT, name), join(SOURCE, name.toLowerCase())]),
-  ...readdirSync(DOCS, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .map((file) => [file, join(SOURCE, relative(DOCS, file).replace(/README\.md$/, 'index.md'))]),
+  ...[...filesIn(DOCS), ...generated.keys()].map((file) => [file, join(SOURCE, relative(DOCS, file).replace(/README\.md$/, 'index.md'))]),
 ]);
 
 function convert(file) {
-  return readFileSync(file, 'utf8')
+  return readFileSync(generated.get(file) ?? file, 'utf8')
     .replace(/^<!--.*-->\n/gm, '')
     .replace(LINK, (link, image, text, path, anchor = '') => {
       const linked = resolve(dirname(file), path);
-      if (!existsSync(linked)) {
+      if (!targets.has(linked) && !existsSync(linked)) {
         console.error(`${relative(ROOT, file)}: broken link ${link}`);
         process.exitCode = 1;
       }

@@ -217,16 +217,28 @@ build_ui() {
 }
 
 manual_sources='docs ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md manual/package-lock.json manual/collect.mjs manual/vitepress'
+generators=testing/acceptance/src/test/java/org/calx/acceptance
 
-# Writes manual/target/site. It fails on a broken link.
+# Writes the generated pages to manual/target/reference. The generator runs from its sources, so it needs no Maven.
+generate_reference() {
+  rm -rf "$root/manual/target/reference"
+  $priority "$jdk/bin/java" -XX:TieredStopAtLevel=1 --add-exports java.base/jdk.internal.misc=ALL-UNNAMED \
+    --enable-native-access=ALL-UNNAMED -cp "$app_jar" "$root/$generators/reference/ReferencePages.java" \
+    "$root" "$root/manual/target/reference" >>"$state/ui.log" 2>&1 && return 0
+  say "the reference could not be generated; the output is in $state/ui.log"
+  return 1
+}
+
+# Writes manual/target/site, once the exchange is built. It fails on a broken link.
 render_manual() {
-  is_newer "$state/manual.stamp" $manual_sources || [ ! -f "$root/manual/target/site/index.html" ] || return 0
+  is_newer "$state/manual.stamp" $manual_sources $(sources) $generators/reference $generators/sdk \
+    || [ ! -f "$root/manual/target/site/index.html" ] || return 0
   say "building the manual"
   touch "$state/manual.begun"
   if is_newer "$state/manual.stamp" manual/package-lock.json || [ ! -d "$root/manual/node_modules" ]; then
     run_npm manual ci --no-audit --no-fund || return 1
   fi
-  run_npm manual run build && mv "$state/manual.begun" "$state/manual.stamp"
+  generate_reference && run_npm manual run build && mv "$state/manual.begun" "$state/manual.stamp"
 }
 
 # The gateway serves it as a folder of the web page.

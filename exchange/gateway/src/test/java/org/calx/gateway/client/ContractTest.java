@@ -35,15 +35,14 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The published contract against a real venue. After adding a method, call it in {@link ExampleDay} and run this test twice with
- * {@code -Dgolden.regenerate=true}: the first run records its example, the second writes the reference page. Delete an example from the
+ * The published contract against a real venue. After adding a method, call it in {@link ExampleDay} and run this test with
+ * {@code -Dgolden.regenerate=true}, which records its example. Delete an example from the
  * file to have it recorded again.
  */
 class ContractTest {
     private static final boolean REGENERATE = Boolean.getBoolean("golden.regenerate");
     private static final String HINT = "run ContractTest with -Dgolden.regenerate=true";
     private static final Path EXAMPLES = Path.of("src/main/resources/org/calx/gateway/contract/examples.json");
-    private static final Path PAGE = Path.of("../../docs/reference/api-methods.md");
     private static final Rate UNLIMITED = new Rate(1_000_000, 1_000_000);
 
     /** A demo's at the start, so that the gateway has the demo's methods too. */
@@ -97,17 +96,6 @@ class ContractTest {
                         .map(method -> "\"" + method + "\": "
                                 + Json.write(before.has(method) ? before.get(method) : examples.get(method)))
                         .collect(Collectors.joining(",\n", "{\n", "\n}\n")));
-    }
-
-    @Test
-    void theReferencePageIsCurrent() throws IOException {
-        String page = ApiDocument.MARKDOWN.write(contract());
-        if (REGENERATE) {
-            Files.writeString(PAGE, page);
-        }
-        assertThat(Files.readString(PAGE).equals(page))
-                .as("%s is current; %s", PAGE, HINT)
-                .isTrue();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -25,23 +26,27 @@ class ManualCommandsTest {
     @Test
     void everyCommandOfTheManualIsInTheTree() throws IOException {
         Path root = Launcher.root();
-        List<String> wrong = new ArrayList<>();
-        int count = 0;
+        List<Map.Entry<Path, String>> pages = new ArrayList<>(ReferencePages.of(root).entrySet());
         try (Stream<Path> files = Stream.concat(Files.walk(root.resolve("docs")), Files.list(root))) {
             for (Path page : files.filter(
                             file -> root.relativize(file).toString().matches("(?!CHANGELOG).*\\.md"))
                     .toList()) {
-                for (String line : commands(Files.readString(page))) {
-                    count++;
-                    if (!isInTree(line)) {
-                        wrong.add(root.relativize(page) + ": calx " + line);
-                    }
+                pages.add(Map.entry(page, Files.readString(page)));
+            }
+        }
+        List<String> wrong = new ArrayList<>();
+        int count = 0;
+        for (Map.Entry<Path, String> page : pages) {
+            for (String line : commands(page.getValue())) {
+                count++;
+                if (!isInTree(line)) {
+                    wrong.add(root.relativize(page.getKey()) + ": calx " + line);
                 }
             }
         }
         assertThat(count).isGreaterThan(300);
         assertThat(wrong)
-                .as("commands that docs/reference/commands.md does not have")
+                .as("commands that the help does not show")
                 .isEmpty();
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The reference pages are current and their sources use standard terms. {@code -Dgolden.regenerate=true} rewrites the pages. */
+/** The stored lists of commands and reject reasons are current, and their sources use standard terms. {@code -Dgolden.regenerate=true} rewrites them. */
 class ReferenceTest {
     private static final Path PAGES = Launcher.root().resolve("docs/reference");
     private static final Path CATALOGUE = Launcher.root().resolve("common/catalogue/calx.xml");
@@ -26,19 +26,9 @@ class ReferenceTest {
                     + "|patience|somebody|nobody|everybody|he|him|his|two people|anew|mend|beside)\\b(?!`)");
 
     @Test
-    void commandPageIsCurrent() throws IOException {
-        assertCurrent("commands.md", CommandPage.render());
-    }
-
-    @Test
     void launcherAndPythonClientHaveTheCurrentCommands() throws IOException {
         assertCurrent("../../packaging/commands.txt", Commands.forLauncher());
         assertCurrent("../../sdk/python/src/calx/commands.json", Commands.forPython());
-    }
-
-    @Test
-    void cataloguePageIsCurrent() throws IOException {
-        assertCurrent("messages.md", new CataloguePage(CATALOGUE).render());
     }
 
     @Test

@@ -1,2 +1,2 @@
-/** Generates the manual's reference pages from the code, and fails when a checked-in page is stale. */
+/** Generates the manual's reference pages from the code, and checks the written pages against it. */
 package org.calx.acceptance.reference;

@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.run.Areas;
 import org.calx.testkit.process.Launcher;
+import org.calx.acceptance.reference.ReferencePages;
 import org.junit.jupiter.api.Test;
 
-/** A new method joins the venue's simulator. The methods come from the generated reference, which other tests keep current. */
+/** A new method joins the venue's simulator. The methods come from the generated reference. */
 class MethodCoverageTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ ((?:public|private)/\\S+)$");
 
@@ -31,7 +32,7 @@ class MethodCoverageTest {
     private final Map<String, String> reasons = Areas.uncalledMethods();
 
     @Test
-    void everyMethodThatChangesStateIsCalledOrHasAReason() throws IOException {
+    void everyMethodThatChangesStateIsCalledOrHasAReason() {
         assertThat(methods())
                 .filteredOn(QUERY.asMatchPredicate()
                         .or(OF_CONNECTION.asMatchPredicate())
@@ -44,7 +45,7 @@ class MethodCoverageTest {
     }
 
     @Test
-    void theListsNameOnlyRealMethodsAndNoneTwice() throws IOException {
+    void theListsNameOnlyRealMethodsAndNoneTwice() {
         Set<String> methods = methods();
 
         assertThat(Stream.concat(called.stream(), reasons.keySet().stream()))
@@ -53,13 +54,10 @@ class MethodCoverageTest {
         assertThat(called).filteredOn(reasons::containsKey).isEmpty();
     }
 
-    private static Set<String> methods() throws IOException {
+    private static Set<String> methods() {
         Set<String> methods = new TreeSet<>();
-        try (Stream<Path> pages = Files.walk(Launcher.root().resolve("docs/reference"))) {
-            for (Path page :
-                    pages.filter(path -> path.toString().endsWith(".md")).toList()) {
-                HEADING.matcher(Files.readString(page)).results().forEach(heading -> methods.add(heading.group(1)));
-            }
+        for (String page : ReferencePages.of(Launcher.root()).values()) {
+            HEADING.matcher(page).results().forEach(heading -> methods.add(heading.group(1)));
         }
         return methods;
     }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.calx.acceptance.reference.ReferencePages;
 import org.junit.jupiter.api.Test;
 
 class CatalogueTest {
@@ -16,7 +17,7 @@ class CatalogueTest {
 
     @Test
     void everyMessageIsOnAPageOfTheSpecification() {
-        String pages = text(tree.files(name -> name.startsWith("docs/") && name.endsWith(".md")));
+        String pages = String.join("\n", ReferencePages.of(tree.root()).values()) + text(tree.files(name -> name.startsWith("docs/") && name.endsWith(".md")));
         List<String> messages = MESSAGE.matcher(text(tree.files("common/catalogue/calx.xml"::equals)))
                 .results()
                 .map((MatchResult found) -> found.group(1))

@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.calx.testkit.process.Launcher;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.calx.acceptance.reference.ReferencePages;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,23 +31,25 @@ class DocLinksTest {
     private static final Pattern CITED_PAGE =
             Pattern.compile("(docs/(?<=\\bdocs/)(?!index\\.)[\\w/-]+)\\.(?:md|html)(?:#([\\p{L}\\d_-]+))?");
 
+    private final Map<Path, Set<String>> anchorsByPage = new HashMap<>();
+
     @Test
     void everyLinkLeadsToAFileAndHeading() {
         SourceTree tree = SourceTree.find();
         assertThat(tree.endingWith(".md")).hasSizeGreaterThan(50);
         assertThat(brokenLinks(tree)).isEmpty();
+        generated().forEach((page, text) -> assertThat(brokenLinks(page, text, generated().keySet())).as(tree.name(page)).isEmpty());
     }
 
     @Test
     void everyPageThatASourceFileCitesExists() {
         SourceTree tree = SourceTree.find();
         List<String> missing = new ArrayList<>();
-        Map<Path, Set<String>> anchorsByPage = new HashMap<>();
         for (Path file : tree.endingWith(".java", ".ts", ".tsx", ".sh", ".xml", ".yml", ".scenario", ".txt", "calx")) {
             CITED_PAGE
                     .matcher(text(file))
                     .results()
-                    .filter(page -> !exists(tree.root().resolve(page.group(1) + ".md"), page.group(2), anchorsByPage))
+                    .filter(page -> !exists(tree.root().resolve(page.group(1) + ".md"), page.group(2), Set.of()))
                     .forEach(page -> missing.add(tree.name(file) + ": " + page.group()));
         }
         assertThat(missing).isEmpty();
@@ -59,34 +64,39 @@ class DocLinksTest {
         assertThat(brokenLinks(SourceTree.at(folder))).containsExactly("a.md: ](b.md#code)", "a.md: ](c.md)");
     }
 
-    private static List<String> brokenLinks(SourceTree tree) {
-        List<String> broken = new ArrayList<>();
-        Map<Path, Set<String>> anchorsByPage = new HashMap<>();
-        for (Path page : tree.endingWith(".md")) {
-            LOCAL_LINK
-                    .matcher(CODE_SPAN.matcher(prose(page)).replaceAll(""))
-                    .results()
-                    .filter(link -> !exists(
-                            link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)),
-                            link.group(2),
-                            anchorsByPage))
-                    .forEach(link -> broken.add(tree.name(page) + ": " + link.group()));
-        }
-        return broken;
+    /** A stored page links only to stored files, so that its links also work on a Git host. */
+    private List<String> brokenLinks(SourceTree tree) {
+        return tree.endingWith(".md").stream()
+                .flatMap(page -> brokenLinks(page, text(page), Set.of()).stream().map(link -> tree.name(page) + ": " + link))
+                .toList();
     }
 
-    private static boolean exists(Path target, String anchor, Map<Path, Set<String>> anchorsByPage) {
-        return Files.exists(target)
-                && (anchor == null
-                        || anchorsByPage
-                                .computeIfAbsent(target, DocLinksTest::anchors)
-                                .contains(anchor));
+    private List<String> brokenLinks(Path page, String text, Set<Path> unstoredPages) {
+        return LOCAL_LINK
+                .matcher(CODE_SPAN.matcher(prose(text)).replaceAll(""))
+                .results()
+                .filter(link -> !exists(
+                        link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize(),
+                        link.group(2),
+                        unstoredPages))
+                .map(MatchResult::group)
+                .toList();
+    }
+
+    private boolean exists(Path target, String anchor, Set<Path> unstoredPages) {
+        return (Files.exists(target) || unstoredPages.contains(target))
+                && (anchor == null || anchorsByPage.computeIfAbsent(target, DocLinksTest::anchors).contains(anchor));
+    }
+
+    private static Map<Path, String> generated() {
+        return ReferencePages.of(Launcher.root());
     }
 
     /** The anchors that GitHub gives a page's headings; a repeated heading gets a number. */
     private static Set<String> anchors(Path page) {
+        String prose = prose(generated().containsKey(page) ? generated().get(page) : text(page));
         Set<String> anchors = new HashSet<>();
-        HEADING.matcher(prose(page)).results().forEach(heading -> {
+        HEADING.matcher(prose).results().forEach(heading -> {
             String slug = heading.group(1)
                     .toLowerCase(Locale.ROOT)
                     .replaceAll("[^\\p{L}\\p{N}_ -]", "")
@@ -96,12 +106,12 @@ class DocLinksTest {
                 anchor = slug + "-" + repeat;
             }
         });
-        ANCHOR.matcher(prose(page)).results().forEach(anchor -> anchors.add(anchor.group(1)));
+        ANCHOR.matcher(prose).results().forEach(anchor -> anchors.add(anchor.group(1)));
         return anchors;
     }
 
-    private static String prose(Path page) {
-        return CODE_BLOCK.matcher(text(page)).replaceAll("");
+    private static String prose(String text) {
+        return CODE_BLOCK.matcher(text).replaceAll("");
     }
 
     private static String text(Path file) {

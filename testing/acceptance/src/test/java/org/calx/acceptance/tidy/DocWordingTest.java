@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.calx.acceptance.reference.ReferencePages;
 import org.junit.jupiter.api.Test;
 
 /** The manual uses the industry's terms, although released identifiers use others. Text in backticks is exempt. */
@@ -23,9 +24,9 @@ class DocWordingTest {
             "loss(es)? at once", "immediate loss",
             "sets? anew|counted anew|begins? anew", "reset, recomputed or restart");
 
-    /** Pages for users, without the generated ones and those that are about releases, tests or measurements. */
+    /** Pages for users, without those that are about releases, tests or measurements. */
     private static final Pattern USERS_PAGE = Pattern.compile(
-            "docs/(?!internals/|performance|tested|operating/upgrade|reference/(services/|commands|api-methods|messages)).*\\.md");
+            "docs/(?!internals/|performance|tested|operating/upgrade).*\\.md");
 
     private static final String UPGRADES = "move it to docs/operating/upgrade.md";
     private static final String TESTS = "move it to docs/tested.md";
@@ -60,6 +61,7 @@ class DocWordingTest {
         for (Path page : pages) {
             findings(String.join("\n", SourceTree.lines(page))).forEach(each -> found.add(tree.name(page) + each));
         }
+        ReferencePages.of(tree.root()).forEach((page, text) -> findings(text).forEach(each -> found.add(tree.name(page) + each)));
         assertThat(found).isEmpty();
     }
 

@@ -16,7 +16,7 @@ import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The SDKs' generated files and the services' reference pages are those of today's declarations. {@code -Dgolden.regenerate=true} writes them. */
+/** The SDKs' generated files are those of today's declarations. {@code -Dgolden.regenerate=true} writes them. */
 class GeneratedSdkTest {
     private static final boolean REGENERATE = Boolean.getBoolean("golden.regenerate");
 
@@ -28,7 +28,6 @@ class GeneratedSdkTest {
         compare(PythonSources.FOLDER, PythonSources.of(namespaces));
         compare(TypeScriptSources.FOLDER, TypeScriptSources.of(namespaces));
         compare(JavaSources.FOLDER, JavaSources.of(namespaces));
-        compare(ServicePages.FOLDER, ServicePages.of(namespaces));
         assertThat(stale)
                 .as("stale files; run GeneratedSdkTest with -Dgolden.regenerate=true, then ./calx format")
                 .isEmpty();

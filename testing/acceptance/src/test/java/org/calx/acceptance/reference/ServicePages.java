@@ -1,4 +1,4 @@
-package org.calx.acceptance.sdk.generator;
+package org.calx.acceptance.reference;
 
 import java.util.List;
 import java.util.Map;
@@ -6,12 +6,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.service.method.Access;
 import org.calx.service.method.MethodDeclaration;
+import org.calx.service.method.ServiceDeclaration;
 import tools.jackson.databind.JsonNode;
 
 /** A page of the API reference for each service. */
 final class ServicePages {
-    static final String FOLDER = "docs/reference/services";
-
     private static final String INTRODUCTION = """
             Call them like the [exchange's methods](../api-methods.md). A venue's `/api/openapi.json` and the
             [SDKs](../../trading/sdks.md) also have the fields of each type. This page is generated from the declarations.
@@ -20,23 +19,23 @@ final class ServicePages {
     private ServicePages() {}
 
     /** Each page's text by its file name. */
-    static Map<String, String> of(List<Namespace> namespaces) {
+    static Map<String, String> of(List<ServiceDeclaration> services) {
         Map<String, String> files = new TreeMap<>();
         StringBuilder index = new StringBuilder("# Methods of the services\n\n" + INTRODUCTION + "\n");
-        for (Namespace service : namespaces) {
-            if (!Namespace.EXCHANGE.equals(service.name)) {
-                files.put(service.name + ".md", page(service));
-                index.append("- [%1$s](%1$s.md)\n".formatted(service.name));
+        for (ServiceDeclaration service : services) {
+            if (!service.methods().isEmpty()) {
+                files.put(service.name() + ".md", page(service));
+                index.append("- [%1$s](%1$s.md)\n".formatted(service.name()));
             }
         }
         files.put("README.md", index.toString());
         return files;
     }
 
-    private static String page(Namespace service) {
+    private static String page(ServiceDeclaration service) {
         return service.methods().stream()
                 .map(ServicePages::section)
-                .collect(Collectors.joining("", "# Methods of " + service.name + "\n\n" + INTRODUCTION, ""));
+                .collect(Collectors.joining("", "# Methods of " + service.name() + "\n\n" + INTRODUCTION, ""));
     }
 
     private static String section(MethodDeclaration method) {
@@ -53,7 +52,7 @@ final class ServicePages {
                             .formatted(
                                     name,
                                     type(schema),
-                                    Namespace.isRequired(params, name) ? "" : ", optional",
+                                    isRequired(params, name) ? "" : ", optional",
                                     meaning(schema))));
         }
         text.append("\nResult: ").append(type(method.result())).append('.');
@@ -65,14 +64,19 @@ final class ServicePages {
         return text.append('\n').toString();
     }
 
+    private static boolean isRequired(JsonNode params, String name) {
+        return params.path("required").valueStream().map(JsonNode::asString).anyMatch(name::equals);
+    }
+
     private static String type(JsonNode schema) {
-        return switch (Namespace.kind(schema)) {
-            case "record" -> "`" + schema.get("title").asString() + "`";
-            case "union" ->
-                schema.get("anyOf").valueStream().map(ServicePages::type).collect(Collectors.joining(" or "));
-            case "array" -> "list of " + type(schema.path("items"));
-            default -> Namespace.kind(schema);
-        };
+        if (schema.has("title")) {
+            return "`" + schema.get("title").asString() + "`";
+        }
+        if (schema.has("anyOf")) {
+            return schema.get("anyOf").valueStream().map(ServicePages::type).collect(Collectors.joining(" or "));
+        }
+        String type = schema.path("type").asString("any");
+        return "array".equals(type) ? "list of " + type(schema.path("items")) : type;
     }
 
     private static String meaning(JsonNode schema) {
