@@ -1,5 +1,5 @@
 #!/bin/sh
-# Checks the maker's hardware design: check.sh lint | prove | break | route. See docs/trading/maker-hardware.md.
+# Checks the maker's hardware design: check.sh lint | prove | break | route. See docs/internals/hardware.md.
 set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 design=$here/../../trading/maker/src/main/resources/hardware

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Recomputes methodology calx-1 on the project's GPU table from its description in docs/quant/benchmarks.md.
+"""Recomputes methodology calx-1 on the project's GPU table from its description in docs/internals/older-rules.md.
 
 Usage, from the root of the repository:  python3 analytics/index/tools/make_calx_golden.py
 

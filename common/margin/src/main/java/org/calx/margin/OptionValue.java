@@ -7,7 +7,7 @@ import org.calx.model.OptionType;
  *
  * <p>The premium of an option is paid when it trades, so its value is no gain that is still to be paid: it counts as <em>net
  * option value</em>, off what the account must hold. That is taken into the array: a long lot loses the array's loss <em>less the
- * option's value</em> in each scenario, and at once the whole premium. {@code docs/reference/margin.md} has the proof.
+ * option's value</em> in each scenario, and at once the whole premium. {@code docs/design/margin-proofs.md} has the proof.
  *
  * @param type call or put
  * @param valueMicros what a long lot is worth at the valuation price

@@ -2,7 +2,7 @@ package org.calx.margin;
 
 /**
  * Two working orders of one account in one contract of which one cancels the other: a fill of either, even of a part, leaves
- * nothing of the other. So in each row of a vector the dearer of the two counts, never both. {@code docs/reference/margin.md} has the
+ * nothing of the other. So in each row of a vector the dearer of the two counts, never both. {@code docs/design/margin-proofs.md} has the
  * proof.
  */
 public record OrderPair(OpenOrder buy, OpenOrder sell) {

@@ -11,7 +11,7 @@ package org.calx.margin;
  * <p>Of an order of q lots that loses c a lot at once and a lot in scenario s, any part x of q may fill. The worst over
  * all parts of all orders of Σ x·(a + c) is Σ q·max(0, a + c), because each term is linear in its own x. The worst
  * over fills and scenarios together is the maximum over scenarios of that, because two maxima commute: the vectors give
- * it exactly. {@code docs/reference/margin.md} has the proof and numbers.
+ * it exactly. {@code docs/design/margin-proofs.md} has the proof and numbers.
  *
  * <p>The loops over the scenarios are the order path's dearest: {@link ScenarioPasses} has two forms of them.
  */

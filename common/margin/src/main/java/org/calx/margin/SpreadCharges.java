@@ -11,7 +11,7 @@ import org.calx.model.Tier;
 
 /**
  * A product's {@link MarginCharges}, made ready to be computed for an account whose working orders may fill in any way: charges
- * are bounds over all fills that no fill can raise, and exact where nothing can fill. {@code docs/reference/margin.md} has the proofs.
+ * are bounds over all fills that no fill can raise, and exact where nothing can fill. {@code docs/design/margin-proofs.md} has the proofs.
  *
  * <p>The months of a product fall into buckets: one for each tier, one for each charged delivery month outside the tiers, one
  * for all others. Of a bucket its low and high delta count: positions less open sells, positions and open buys, in lots.

@@ -4,7 +4,7 @@ import org.calx.model.Side;
 
 /**
  * A working order in a spread between two months of a product. It is counted as an order in each leg; both fill together or not at all, so what
- * one leg gains in a scenario is taken off what the other loses. {@code docs/reference/margin.md} has the proof.
+ * one leg gains in a scenario is taken off what the other loses. {@code docs/design/margin-proofs.md} has the proof.
  *
  * @param side of the first leg
  * @param lots what is left of it

@@ -16,7 +16,7 @@ import org.calx.model.Tier;
 
 /**
  * The SHA-256 digest (FIPS 180-4) of a set of margin parameters, which operators sign in place of its contents. Every number is a
- * word of eight bytes, the highest first; a list begins with how many entries it has. {@code docs/reference/margin.md} has the order.
+ * word of eight bytes, the highest first; a list begins with how many entries it has. {@code docs/internals/wire-format.md} has the order.
  */
 public final class ParameterDigest {
     private static final long NO_SPREADS = -1;

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class ReductionTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "operating", "upgrade.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "internals", "older-rules.md");
 
     @Test
     void closesWhatThePageSays() throws IOException {

@@ -18,18 +18,14 @@ class OperatorsPageTest {
 
     @Test
     void thePageIsTheTableOfPrivileges() throws IOException {
-        List<String> rows = Files.readAllLines(PAGE).stream()
-                .filter(line -> line.startsWith("| `"))
+        List<String> listed = Files.readAllLines(PAGE).stream()
+                .filter(line -> line.matches("\\| `[A-Z].*"))
+                .map(line -> line.substring("| ".length()).split(" \\| ", 2))
+                .flatMap(row -> Arrays.stream(row[0].split(", ")).map(name -> name + " | " + row[1]))
                 .toList();
-        assertThat(rows)
-                .hasSameSizeAs(Privilege.values())
-                .containsAll(Arrays.stream(Privilege.values())
-                        .map(privilege -> rows.stream()
-                                .filter(row -> row.startsWith("| `" + privilege + "` |"))
-                                .filter(row ->
-                                        row.endsWith("| " + privilege.people() + " | " + roles(privilege) + " |"))
-                                .findFirst()
-                                .orElse(privilege + ": " + privilege.people() + ", " + roles(privilege)))
+        assertThat(listed)
+                .containsExactlyInAnyOrderElementsOf(Arrays.stream(Privilege.values())
+                        .map(privilege -> "`%s` | %d | %s |".formatted(privilege, privilege.people(), roles(privilege)))
                         .toList());
     }
 

@@ -15,7 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
-import org.calx.gateway.apidoc.ApiDocument;
 import org.calx.gateway.contract.Contract;
 import org.calx.gateway.contract.Declarations;
 import org.calx.gateway.internal.demo.DemoTour;

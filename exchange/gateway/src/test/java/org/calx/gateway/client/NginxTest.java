@@ -74,7 +74,7 @@ class NginxTest {
     }
 
     private Process start(int block, int port, GatewayVenue venue) throws IOException {
-        String manual = Files.readString(Path.of("../../docs/operating/cluster.md"));
+        String manual = Files.readString(Path.of("../../docs/operating/https.md"));
         List<String> blocks = matches("(?s)```nginx\n(.*?)```", manual);
         assertThat(blocks).as("each block needs a case").hasSize(2);
         String text = blocks.get(block).replace("http://10.0.0.9:8080", venue.url());

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page that describes the API says what the code does. */
 class ApiPageTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "api.md");
+    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "rejects.md");
 
     @Test
     void thePageListsEveryErrorOfTheEdge() throws IOException {
@@ -29,7 +29,7 @@ class ApiPageTest {
 
     @Test
     void thePageListsEveryRefusal() throws IOException {
-        List<String> rows = Files.readAllLines(PAGE.resolveSibling("rejects.md"));
+        List<String> rows = Files.readAllLines(PAGE);
         for (RejectReason reason : RejectReason.values()) {
             if (reason != RejectReason.NONE) {
                 RejectCode reject = RejectCode.of(reason);

@@ -23,7 +23,7 @@ import org.calx.view.InstrumentView;
 import org.calx.view.MonthDays;
 import org.calx.view.ProductView;
 
-/** The scenarios of the daily stress test. Their sizes are assumptions, which {@code docs/reference/daily-risk.md} lists. */
+/** The scenarios of the daily stress test. Their sizes are assumptions, which {@code docs/operating/daily-risk.md} lists. */
 final class DailyScenarios {
     private static final int HISTORICAL_SCENARIOS = 20;
     private static final double SCAN_RANGES = 3;

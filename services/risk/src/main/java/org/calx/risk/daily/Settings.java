@@ -18,7 +18,7 @@ import org.calx.model.RiskRules;
 import org.calx.risk.addon.AntiProcyclicality;
 
 /**
- * The service's keys; {@code docs/reference/daily-risk.md} describes them.
+ * The service's keys; {@code docs/operating/daily-risk.md} describes them.
  *
  * @param notice the least time between the announcement of a change and its effect
  * @param serviceAccounts hold others' money, so they get no drawdown limit or rating and pay nothing into the fund

@@ -78,12 +78,15 @@ class DemoTourTest {
     @Test
     void bothReadmesNameOnlyCommandsThatAreRun() throws IOException {
         for (String readme : List.of("README.md", "README.zh.md")) {
-            assertThat(Pattern.compile("\\bcalx ([^#`\\n]+)")
-                            .matcher(Files.readString(Launcher.root().resolve(readme)))
-                            .results()
-                            .map(command -> command.group(1).strip()))
-                    .containsExactly("demo", "test", DemoRenting.README_COMMAND);
+            assertThat(commandsOf(readme)).containsExactly("demo", "test", DemoRenting.README_COMMAND);
         }
+    }
+
+    /** A guide starts the demo as this class does, and goes on with the scenes and forms that the other methods play. */
+    @Test
+    void theGuidesNameOnlyCommandsThatAreRun() {
+        assertThat(TourGuidesTest.guides())
+                .allSatisfy(guide -> assertThat(commandsOf(guide)).containsExactly("demo"));
     }
 
     @Test
@@ -187,6 +190,13 @@ class DemoTourTest {
     @Test
     void theOfficerCanOpenASpoofersCase() {
         new DemoDesks(url, api).checkSpoofing(play("spoofing"));
+    }
+
+    private static Stream<String> commandsOf(String page) throws IOException {
+        return Pattern.compile("\\bcalx ([^#`\\n]+)")
+                .matcher(Files.readString(Launcher.root().resolve(page)))
+                .results()
+                .map(command -> command.group(1).strip());
     }
 
     private static JsonNode play(String scene) {

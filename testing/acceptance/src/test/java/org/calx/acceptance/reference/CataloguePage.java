@@ -20,7 +20,7 @@ final class CataloguePage {
 
             This page is [generated](../../CONTRIBUTING.md#documentation) from the \
             [message catalogue](../../common/catalogue/calx.xml), which also describes each field and type. \
-            [Events](events.md) explains the order of events, and [wire format](../internals/wire-format.md) their encoding. \
+            [Event stream](../internals/event-stream.md) explains the order of events, and [wire format](../internals/wire-format.md) their encoding. \
             The id is the SBE template id.
             """;
 

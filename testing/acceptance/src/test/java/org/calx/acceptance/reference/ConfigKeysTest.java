@@ -58,7 +58,8 @@ class ConfigKeysTest {
     private static Set<String> documentedWords() throws IOException {
         Set<String> words = new HashSet<>();
         try (Stream<Path> files = Files.walk(Launcher.root().resolve("docs"))) {
-            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
                 CODE.matcher(Files.readString(page))
                         .results()
                         .flatMap(code -> WORD.matcher(code.group()).results())

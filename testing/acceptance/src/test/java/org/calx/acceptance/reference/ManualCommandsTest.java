@@ -26,7 +26,8 @@ class ManualCommandsTest {
     @Test
     void everyCommandOfTheManualIsInTheTree() throws IOException {
         Path root = Launcher.root();
-        List<Map.Entry<Path, String>> pages = new ArrayList<>(ReferencePages.of(root).entrySet());
+        List<Map.Entry<Path, String>> pages =
+                new ArrayList<>(ReferencePages.of(root).entrySet());
         try (Stream<Path> files = Stream.concat(Files.walk(root.resolve("docs")), Files.list(root))) {
             for (Path page : files.filter(
                             file -> root.relativize(file).toString().matches("(?!CHANGELOG).*\\.md"))
@@ -45,9 +46,7 @@ class ManualCommandsTest {
             }
         }
         assertThat(count).isGreaterThan(300);
-        assertThat(wrong)
-                .as("commands that the help does not show")
-                .isEmpty();
+        assertThat(wrong).as("commands that the help does not show").isEmpty();
     }
 
     @Test

@@ -49,9 +49,13 @@ public final class ReferencePages {
         Path folder = checkout.resolve(FOLDER);
         Map<Path, String> pages = new TreeMap<>();
         pages.put(folder.resolve("commands.md"), CommandPage.render());
-        pages.put(folder.resolve("api-methods.md"), ApiDocument.MARKDOWN.write(Contract.of(Declarations.names(), List.of())));
+        pages.put(
+                folder.resolve("api-methods.md"),
+                ApiDocument.MARKDOWN.write(Contract.of(Declarations.names(), List.of())));
         try {
-            pages.put(folder.resolve("messages.md"), new CataloguePage(checkout.resolve("common/catalogue/calx.xml")).render());
+            pages.put(
+                    folder.resolve("messages.md"),
+                    new CataloguePage(checkout.resolve("common/catalogue/calx.xml")).render());
             servicePages().forEach((name, text) -> pages.put(folder.resolve("services", name), text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -2,17 +2,14 @@ package org.calx.acceptance.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.calx.acceptance.reference.ReferencePages;
 import org.calx.acceptance.simulator.venue.run.Areas;
 import org.calx.testkit.process.Launcher;
-import org.calx.acceptance.reference.ReferencePages;
 import org.junit.jupiter.api.Test;
 
 /** A new method joins the venue's simulator. The methods come from the generated reference. */

@@ -17,7 +17,8 @@ class CatalogueTest {
 
     @Test
     void everyMessageIsOnAPageOfTheSpecification() {
-        String pages = String.join("\n", ReferencePages.of(tree.root()).values()) + text(tree.files(name -> name.startsWith("docs/") && name.endsWith(".md")));
+        String pages = String.join("\n", ReferencePages.of(tree.root()).values())
+                + text(tree.files(name -> name.startsWith("docs/") && name.endsWith(".md")));
         List<String> messages = MESSAGE.matcher(text(tree.files("common/catalogue/calx.xml"::equals)))
                 .results()
                 .map((MatchResult found) -> found.group(1))

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.calx.testkit.process.Launcher;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.calx.acceptance.reference.ReferencePages;
+import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +38,10 @@ class DocLinksTest {
         SourceTree tree = SourceTree.find();
         assertThat(tree.endingWith(".md")).hasSizeGreaterThan(50);
         assertThat(brokenLinks(tree)).isEmpty();
-        generated().forEach((page, text) -> assertThat(brokenLinks(page, text, generated().keySet())).as(tree.name(page)).isEmpty());
+        generated().forEach((page, text) -> assertThat(
+                        brokenLinks(page, text, generated().keySet()))
+                .as(tree.name(page))
+                .isEmpty());
     }
 
     @Test
@@ -67,7 +70,8 @@ class DocLinksTest {
     /** A stored page links only to stored files, so that its links also work on a Git host. */
     private List<String> brokenLinks(SourceTree tree) {
         return tree.endingWith(".md").stream()
-                .flatMap(page -> brokenLinks(page, text(page), Set.of()).stream().map(link -> tree.name(page) + ": " + link))
+                .flatMap(page ->
+                        brokenLinks(page, text(page), Set.of()).stream().map(link -> tree.name(page) + ": " + link))
                 .toList();
     }
 
@@ -76,7 +80,9 @@ class DocLinksTest {
                 .matcher(CODE_SPAN.matcher(prose(text)).replaceAll(""))
                 .results()
                 .filter(link -> !exists(
-                        link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1)).normalize(),
+                        link.group(1).isEmpty()
+                                ? page
+                                : page.resolveSibling(link.group(1)).normalize(),
                         link.group(2),
                         unstoredPages))
                 .map(MatchResult::group)
@@ -85,7 +91,10 @@ class DocLinksTest {
 
     private boolean exists(Path target, String anchor, Set<Path> unstoredPages) {
         return (Files.exists(target) || unstoredPages.contains(target))
-                && (anchor == null || anchorsByPage.computeIfAbsent(target, DocLinksTest::anchors).contains(anchor));
+                && (anchor == null
+                        || anchorsByPage
+                                .computeIfAbsent(target, DocLinksTest::anchors)
+                                .contains(anchor));
     }
 
     private static Map<Path, String> generated() {

@@ -25,8 +25,8 @@ class DocWordingTest {
             "sets? anew|counted anew|begins? anew", "reset, recomputed or restart");
 
     /** Pages for users, without those that are about releases, tests or measurements. */
-    private static final Pattern USERS_PAGE = Pattern.compile(
-            "docs/(?!internals/|performance|tested|operating/upgrade).*\\.md");
+    private static final Pattern USERS_PAGE =
+            Pattern.compile("docs/(?!internals/|performance|tested|operating/upgrade).*\\.md");
 
     private static final String UPGRADES = "move it to docs/operating/upgrade.md";
     private static final String TESTS = "move it to docs/tested.md";
@@ -61,7 +61,8 @@ class DocWordingTest {
         for (Path page : pages) {
             findings(String.join("\n", SourceTree.lines(page))).forEach(each -> found.add(tree.name(page) + each));
         }
-        ReferencePages.of(tree.root()).forEach((page, text) -> findings(text).forEach(each -> found.add(tree.name(page) + each)));
+        ReferencePages.of(tree.root())
+                .forEach((page, text) -> findings(text).forEach(each -> found.add(tree.name(page) + each)));
         assertThat(found).isEmpty();
     }
 
