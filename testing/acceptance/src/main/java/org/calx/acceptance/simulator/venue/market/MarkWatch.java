@@ -28,6 +28,9 @@ final class MarkWatch implements Check {
 
     private static final int WATCHED_MONTHS = 7;
     private static final double MAX_GAP = 0.03;
+    /** Just inside the 10 % at which quotes that ignore a large move would leave the mark. */
+    private static final double NEAR_BOUND = 0.09;
+
     private static final double TICK = 0.01;
     private static final double MIN_JUMP = 1.9;
     private static final int JUMP_DAYS = 3;
@@ -87,11 +90,14 @@ final class MarkWatch implements Check {
                     && Math.abs(mark - expected) > TICK;
             double limit = ticker.at(expected < mark ? "/daily_limits/lowest" : "/daily_limits/highest")
                     .asDouble(0);
+            // A maker that has followed most of a move may still lean on its inventory.
+            double move = Math.abs(lastIndex / index - 1);
+            double allowedLag = Math.clamp(move / 2, MAX_GAP, NEAR_BOUND);
             boolean isHeld = Math.abs(limit / mark - 1) > MAX_GAP
                     && PriceSetters.isQuoted(ticker.path("mark_evidence"))
                     && !ordered.contains(month)
-                    && Math.abs(index / lastIndex - 1) > MAX_GAP
-                    && gaps.get(month) > lastGaps.getOrDefault(month, 1.0) + MAX_GAP;
+                    && move > MAX_GAP
+                    && gaps.get(month) > lastGaps.getOrDefault(month, 1.0) + allowedLag;
             if (isStale || isHeld) {
                 world.violate(
                         Promise.MISBEHAVING_DOES_NOT_PAY,
