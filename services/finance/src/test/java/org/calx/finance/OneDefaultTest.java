@@ -13,12 +13,15 @@ import static org.calx.finance.Venue.MAKER;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.credit.Facility;
 import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.internal.standing.ClaimsApi.ClaimKind;
 import org.calx.finance.internal.standing.ClaimsApi.DefaultStage;
 import org.calx.finance.internal.standing.ClaimsApi.DefaultView;
+import org.calx.grid.protocol.Enrolment.GradeClass;
+import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
@@ -219,7 +222,7 @@ class OneDefaultTest extends VenueTestBase {
     }
 
     @Test
-    void theHouseCarriesAHedgedBuyersGainThatNoReplacementConfirms() {
+    void beyondTheStressTheHousePaysAndTheProviderOwesNoUnconfirmedGain() {
         venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
         venue.done(venue.operator.setHouseCapital(Currency.USD, 50_000 * Currency.MICROS));
         venue.order(MAKER, FEBRUARY, Side.BUY, 250, 300);
@@ -237,7 +240,7 @@ class OneDefaultTest extends VenueTestBase {
                 .isEqualTo(1_800 * Currency.MICROS);
     }
 
-    /** The contract counts as margin for futures that lose 730 a lot. */
+    /** The index falls far beyond the stress, on futures that lose 730 a lot. */
     private void loseOnFutures(long lots, long cash) {
         venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
         venue.order(MAKER, FEBRUARY, Side.SELL, 250, lots);
@@ -253,28 +256,63 @@ class OneDefaultTest extends VenueTestBase {
         assertThat(contract().get("defaulter").asString()).isEqualTo("provider");
     }
 
-    /** After cash and deposit, the debts are 1,000 and 139,736. The fall on the 134,400 hours is 1.00. */
-    @ParameterizedTest
-    @CsvSource({"300, 112736, 1000.0704, 2.492559", "500, 120000, 134400, 1.50"})
-    void theRentFallsOnlyByWhatTheBuyerPrepaysToTheClearingHouse(long lots, long cash, String prepaid, String price) {
-        loseOnFutures(lots, cash);
+    @Test
+    void aTenantPaysNothingOfItsProvidersTradingDebt() {
+        loseOnFutures(500, 120_000);
         declare(BORROWER, false);
 
-        assertThat(contract().get("damages").decimalValue()).isEqualByComparingTo(prepaid);
-        assertThat(contract().at("/months/23/price").decimalValue()).isEqualByComparingTo(price);
-        assertThat(contract().get("pricing").asString()).isEqualTo("fixed");
+        assertThat(contract().get("damages").decimalValue()).isZero();
+        assertThat(contract().at("/months/23/price").decimalValue()).isEqualByComparingTo("2.50");
     }
 
     @Test
-    void aProviderThatSwitchesOffOwesThePrepaymentBack() {
-        loseOnFutures(400, 119_536);
-        declare(BORROWER, false);
-        assertThat(contract().at("/months/1/price").decimalValue()).isEqualByComparingTo("2.00");
-        switchOff();
+    void aDepositStopsCountingAsMarginWhenASuretyReplacesIt() {
+        venue.done(venue.operator.setStressMargin(ClockedVenue.PRODUCT, 1_000, 1_000, 0));
+        venue.allowGrid(INVESTOR);
+        minutes(2);
+        assertThat(providersOffsetMicros()).as("30 % of the unpaid rent").isEqualTo(100_800 * Currency.MICROS);
 
-        assertThat(contract().get("claimed").doubleValue())
-                .as("134,400 hours at 0.50, and up to six days' credits of 48")
-                .isBetween(67_200.0, 67_488.0);
+        venue.grid(INVESTOR, "guarantee_contract", "{'contract_id': 1, 'side': 'provider', 'amount': 60000}");
+        venue.work();
+
+        assertThat(venue.gain(BORROWER)).isEqualByComparingTo("-45264");
+        assertThat(providersOffsetMicros()).isEqualTo(40_800 * Currency.MICROS);
+    }
+
+    private long providersOffsetMicros() {
+        return venue.mirror
+                .accounts()
+                .backings()
+                .of(BORROWER)
+                .contracts()
+                .getFirst()
+                .securityMicros();
+    }
+
+    @Test
+    void friendsCannotTakeTheDepositFromTheClearingHouseByAnExpensiveReplacement() {
+        loseOnFutures(200, 60_000);
+        venue.done(venue.operator.tearUp(BORROWER, FEBRUARY));
+        switchOff();
+        venue.allowGrid(INVESTOR);
+        venue.cluster = venue.join(INVESTOR);
+        venue.cluster.offer(
+                1, GradeClass.A, BigDecimal.ONE, new Price("H100", BigDecimal.TEN, false, Optional.empty(), 0));
+        venue.cluster.tick();
+        venue.grid(CUSTOMER, "test_damages", "{'contract_id': 1}");
+        venue.grid(INVESTOR, "answer_tender", "{'tender_id': 2, 'price': 3.00}");
+        days(3);
+        venue.cluster.tick();
+
+        venue.grid(CUSTOMER, "accept_answer", "{'tender_id': 2, 'answer_id': 1}");
+        minutes(2);
+
+        assertThat(contract().at("/replacement/correction").decimalValue())
+                .as("134,400 hours at 0.50")
+                .isEqualByComparingTo("67200");
+        assertThat(venue.mirror.accounts().get(BORROWER).equityMicros(Currency.USD))
+                .as("the deposit has first paid the trading debt of 86,000")
+                .isZero();
     }
 
     @Test

@@ -2,11 +2,9 @@ package org.calx.grid.market;
 
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Predicate;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
-import org.calx.grid.internal.contracts.MarginDebts;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.ContractValues;
 import org.calx.grid.internal.state.FirmContract;
@@ -27,8 +25,7 @@ record ContractCloseOuts(
         ContractNotices contractNotices,
         FirmContracts contracts,
         ContractSecurities securities,
-        ContractDamages damages,
-        MarginDebts marginDebts) {
+        ContractDamages damages) {
     /** Settles all at one price, the defaulter's losses first, so that its gains net against them. Returns false while a hold is unanswered. */
     boolean closeOut(Account defaulter) {
         int accountId = defaulter.accountId;
@@ -52,7 +49,6 @@ record ContractCloseOuts(
                 contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
             } else if (contract.isGainForCreditors && value.riseMicros(Month::isUnpaid) < 0) {
                 transactions.changed(defaulter).closeOut.keptContractIds.add(contract.id);
-                prepayMarginDebt(contract, value);
                 // The buyer has no loss to secure, so the deposit goes to the creditors.
                 transactions.changed(contract).provider.depositPercent = 0;
             } else if (value.isPriced()) {
@@ -61,27 +57,6 @@ record ContractCloseOuts(
             contracts.retry(contract, accountId);
         }
         return true;
-    }
-
-    /** Pays the clearing house from the fall that the buyer has secured, and lowers the rent by as much. The buyer's total stays the same. */
-    private void prepayMarginDebt(FirmContract contract, ContractValue value) {
-        Predicate<Month> isRepriced = month -> month.isUnpaid() && month.resoldUnitS == 0;
-        long hours = contract.unitS(isRepriced) / Amounts.HOUR_S;
-        long securedMicros = Math.min(-value.riseMicros(isRepriced), contract.buyer.securityMicros());
-        long debtMicros = marginDebts.micros(contract, contract.provider);
-        if (debtMicros == 0 || securedMicros <= 0) {
-            return;
-        }
-
-        long hourlyMicros = Math.min(Math.ceilDiv(debtMicros, hours), securedMicros / hours);
-        long prepaidMicros = hourlyMicros * hours;
-        damages.prepay(contract, prepaidMicros);
-        List<Month> repriced = contract.months.stream().filter(isRepriced).toList();
-        repriced.forEach(month -> month.priceMicros = contract.grossMicros(value.priceMicros(month) - hourlyMicros));
-        Lease lot = transactions.changed(leases.get(contract.id));
-        lot.begin(lot.startS, repriced.getFirst().priceMicros);
-        contract.reason = "the buyer has prepaid %s in the provider's default, and its instalments fall by as much"
-                .formatted(Amounts.decimal(prepaidMicros));
     }
 
     /** At the index the unpaid months are worth nothing to either side, so they need no security and the buyer may leave. */

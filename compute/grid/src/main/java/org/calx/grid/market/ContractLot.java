@@ -64,11 +64,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
     List<List<Placement>> stretches(long fromS, long toS) {
         NavigableSet<Long> edgesS = new TreeSet<>(List.of(fromS, toS));
         lot.placements.forEach(placement -> edgesS.addAll(List.of(placement.fromS, placement.toS)));
-        long prices = months(fromS, toS).stream()
-                .map(month -> month.priceMicros)
-                .distinct()
-                .count();
-        if (contract.pricing == ContractPricing.INDEX || prices > 1) {
+        if (contract.pricing == ContractPricing.INDEX) {
             months(fromS, toS).forEach(month -> edgesS.add(month.startS));
         }
         return edgesS.subSet(fromS, toS).stream()

@@ -7,6 +7,7 @@ import org.calx.grid.internal.api.ContractApi.ContractGuarantee;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.api.ContractApi.GuaranteeContract;
+import org.calx.grid.internal.contracts.ContractHedges;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.internal.money.GridJournal;
@@ -34,7 +35,8 @@ record ContractSecurities(
         ContractValues contractValues,
         Table<FirmContract> contracts,
         ContractNotices contractNotices,
-        GridJournal journal) {
+        GridJournal journal,
+        ContractHedges hedges) {
     /** How long after a rejected hold the next one is tried. */
     static final long RETRY_S = Amounts.HOUR_S;
 
@@ -89,6 +91,7 @@ record ContractSecurities(
         long surplusMicros = Math.min(party.heldMicros - keptMicros(contract, side), -missingMicros);
         if (-missingMicros > requiredMicros / MIN_TRANSFER_ONE_IN && surplusMicros > 0) {
             journal.release(Purpose.BOND, Held.security(contract, party), surplusMicros);
+            hedges.onReleased(contract);
         }
     }
 
@@ -143,6 +146,7 @@ record ContractSecurities(
             party.callDueS = 0;
         }
         posting.post();
+        hedges.onReleased(contract);
     }
 
     /** Raises a third party's guarantee to an amount. A repeat changes nothing. */

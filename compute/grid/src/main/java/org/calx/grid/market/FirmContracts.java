@@ -13,7 +13,7 @@ import org.calx.grid.internal.contracts.ContractDeadlines;
 import org.calx.grid.internal.contracts.ContractHedges;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.ContractParts;
-import org.calx.grid.internal.contracts.MarginDebts;
+import org.calx.grid.internal.contracts.DepositMargin;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.DamagesTest;
@@ -45,6 +45,7 @@ public final class FirmContracts {
     public FirmContracts(Grid grid, Leases leases, Escrow escrow, Bills bills) {
         this.grid = grid;
         this.leases = leases;
+        hedges = new ContractHedges(grid.runtime, grid.contractValues, grid.contracts);
         securities = new ContractSecurities(
                 grid,
                 grid.clock,
@@ -52,11 +53,11 @@ public final class FirmContracts {
                 grid.contractValues,
                 grid.contracts,
                 new ContractNotices(grid.settings, grid.notifier),
-                escrow.journal());
+                escrow.journal(),
+                hedges);
         damages = new ContractDamages(grid, escrow, bills);
         notices = new ContractNotices(grid.settings, grid.notifier);
         deadlines = new ContractDeadlines(grid, grid.clock, grid.runtime, grid.customers);
-        hedges = new ContractHedges(grid.runtime, grid.contractValues, grid.contracts);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
         contractCloseOuts = new ContractCloseOuts(
                 grid,
@@ -66,8 +67,7 @@ public final class FirmContracts {
                 new ContractNotices(grid.settings, grid.notifier),
                 this,
                 securities,
-                damages,
-                new MarginDebts(grid, grid.runtime, grid.settings.currency()));
+                damages);
     }
 
     /** Sets the nodes aside for the whole term, and asks for the buyer's cash. The provider's is asked for once that is held. */
@@ -227,12 +227,14 @@ public final class FirmContracts {
 
     /**
      * A month begins while its missed instalment can still be paid. The provider's nodes must not wait unpaid for a restriction to end, so
-     * the buyer's security pays the month, as long as the rest covers the fall on the later ones.
+     * the buyer's security pays the month, as long as the rest covers its margin, and the fall on the later ones.
      */
     private void payFromSecurity(FirmContract contract, Month month, ContractValue value) {
         long fallMicros = Math.max(0, -value.riseMicros(other -> other != month && other.isUnpaid()));
         long restMicros = contract.buyer.heldMicros - value.instalmentMicros(month);
-        if (restMicros >= 0
+        long spareMicros =
+                new DepositMargin(grid.runtime, grid.settings.currency()).spareMicros(contract, contract.buyer);
+        if (spareMicros >= value.instalmentMicros(month)
                 && restMicros + contract.buyer.guaranteedMicros() + value.titlesMicros(ContractSide.BUYER)
                         >= fallMicros) {
             roll(grid.changed(contract), month);
@@ -281,9 +283,6 @@ public final class FirmContracts {
                 damages.compensateRest(lease);
                 leases.end(lease, reason);
             }
-        }
-        if (!isBuyer) {
-            damages.refundPrepayment(contract, value.prepaidMicros(Month::isUnpaid));
         }
         long gainMicros = damages.closeOut(contract, defaulter, lossMicros, cancelledMicros);
         if (contract.isTwoWay && value.isPriced() && contract.defaulter == null && !isFinal) {

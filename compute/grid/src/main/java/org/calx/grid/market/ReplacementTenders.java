@@ -268,7 +268,7 @@ record ReplacementTenders(
         ContractValue value = forwardDeals.values().of(contract);
         long riseMicros = ContractValue.valueMicros(
                 signed.netPriceMicros() - contract.netPriceMicros(), contract.unitS(tender::covers));
-        long replacedMicros = tender.isSale ? -riseMicros - value.prepaidMicros(tender::covers) : riseMicros;
+        long replacedMicros = tender.isSale ? -riseMicros : riseMicros;
         // A month that begins too soon to be replaced keeps its value on the curve.
         long unreplacedMicros = contract.months.stream()
                 .filter(month -> !tender.covers(month))

@@ -5,6 +5,7 @@ import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.contracts.ContractNotices;
 import org.calx.grid.internal.contracts.ContractParts;
+import org.calx.grid.internal.contracts.DepositMargin;
 import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.GridEntryType;
@@ -236,18 +237,6 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         return gainMicros;
     }
 
-    /** Pays a part of the unpaid months' rent from the buyer's security into the provider's estate. */
-    public void prepay(FirmContract contract, long micros) {
-        settle(GridEntryType.CLOSE_OUT, contract, ContractSide.PROVIDER, -micros);
-    }
-
-    /** Makes the provider return what the buyer has prepaid for months that it will not deliver. */
-    public void refundPrepayment(FirmContract contract, long micros) {
-        if (micros > 0) {
-            settle(GridEntryType.CLOSE_OUT, contract, ContractSide.PROVIDER, micros);
-        }
-    }
-
     /** Pays a gain that a signed replacement has confirmed into the defaulter's estate. */
     public void payCreditors(FirmContract contract, long gainMicros) {
         settle(GridEntryType.CLOSE_OUT_CORRECTION, contract, contract.defaulter, -gainMicros);
@@ -302,11 +291,13 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
                 .post();
     }
 
-    /** Pays a correction of damages from held security, and claims the rest from free cash. It is positive if the buyer pays. */
+    /** Pays a correction of damages from held security that no margin needs, and claims the rest from free cash. It is positive if the buyer pays. */
     public void correct(FirmContract contract, long micros) {
-        Held security = Held.security(grid.changed(contract), micros > 0 ? contract.buyer : contract.provider);
+        FirmContract.Party payer = micros > 0 ? contract.buyer : contract.provider;
+        Held security = Held.security(grid.changed(contract), payer);
         Flow flow = flow(contract, Purpose.CREDIT, micros > 0);
-        long heldMicros = Math.min(Math.abs(micros), security.micros());
+        long spareMicros = new DepositMargin(grid.runtime, grid.settings.currency()).spareMicros(contract, payer);
+        long heldMicros = Math.min(Math.abs(micros), spareMicros);
         if (heldMicros < Math.abs(micros)) {
             grid.changed(grid.account(flow.payerId())).hasContractClaims = true;
         }

@@ -129,10 +129,11 @@ class OneRequirementTest {
     }
 
     @Test
-    void aContractOffsetsItsHedgeAsFarAsTheOtherSideHasSecuredIt() {
-        signContract();
+    void aContractOffsetsItsHedgeUpToItsOwnDeposit() {
+        operate("account", "rate", "--account", THIRD, "--rating", "A");
+        signContract(third, hedger);
         double stress = 0.35 * mark(YEAR) * YEAR_HOURS;
-        // The lab's deposit is a tenth of the rent of 700 unpaid days.
+        // Each side has deposited a tenth of the rent of 700 unpaid days.
         double secured = 0.1 * 700 * 24 * GPUS * 2.50;
 
         third.call("private/analytics.get_book", "");
@@ -153,19 +154,41 @@ class OneRequirementTest {
                         "'request_id': 'a', 'terms': {'lease': %s, 'face': 2000000}".formatted(rent)))
                 .hasMessageContaining("backs its provider's futures");
 
-        moveAndSettle(1.90);
-        assertThat(money(hedger, "equity")).as("the futures have lost 24 %").isNegative();
-        assertThat(money(hedger, "secured_gain")).isCloseTo(stress * 24 / 35, withinPercentage(5));
+        moveAndSettle(2.00);
+        assertThat(money(hedger, "equity")).as("the futures have lost 20 %").isNegative();
+        assertThat(money(hedger, "secured_gain")).isEqualTo(secured);
         assertThat(summary(hedger).hasNonNull("margin_call")).isFalse();
     }
 
-    private void signContract() {
+    /** The other party is unrated, so its deposit exceeds the futures' whole stress loss. The house has no capital. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void friendsGainNothingByLosingOnAContractsHedgeAndDefaulting(boolean isBuyer) {
+        signContract(isBuyer ? hedger : third, isBuyer ? third : hedger);
+        trade(YEAR, isBuyer ? -GPUS : GPUS);
+        withdraw(money(hedger, "available_withdrawal_funds"));
+        moveAndSettle(isBuyer ? 3.35 : 1.65);
+        assertThat(money(hedger, "equity")).as("the futures have lost 34 %").isLessThan(-200_000);
+
+        operate("default", "declare", "--account", HEDGER, "--insolvent");
+        venue.runFor(Duration.ofMinutes(1));
+
+        assertThat(money(hedger, "equity"))
+                .as("its own deposit has paid the winner")
+                .isNotNegative();
+        assertThat(third.call("private/grid.get_contract", "'contract_id': 1")
+                        .get("damages")
+                        .decimalValue())
+                .isZero();
+    }
+
+    private void signContract(Client buyer, Client provider) {
         deposit(HEDGER, 800_000);
         deposit(THIRD, 2_000_000);
-        List.of(HEDGER, THIRD).forEach(id -> operate("account", "rate", "--account", id, "--rating", "A"));
-        SimulatedCluster cluster = new SimulatedCluster(new AgentClient(hedger), Digests.hex("provider"));
+        operate("account", "rate", "--account", HEDGER, "--rating", "A");
+        SimulatedCluster cluster = new SimulatedCluster(new AgentClient(provider), Digests.hex("provider"));
         cluster.join(
-                hedger.call("private/grid.create_join_token", "").get("token").asString(), "provider", "US");
+                provider.call("private/grid.create_join_token", "").get("token").asString(), "provider", "US");
         cluster.offer(
                 GPUS / 8, GradeClass.A, BigDecimal.ONE, new Price("H100", BigDecimal.TEN, false, Optional.empty(), 0));
         cluster.tick();
@@ -173,9 +196,9 @@ class OneRequirementTest {
         TenderTerms terms =
                 new TenderTerms("H100", GPUS, startS, 24, ContractPricing.FIXED, GradeClass.C, Optional.empty());
         venue.run(() -> {
-            ContractCommands lab = new ContractCommands(third, ThinVenue::pause, Provider.TERMINAL);
+            ContractCommands lab = new ContractCommands(buyer, ThinVenue::pause, Provider.TERMINAL);
             lab.post(new PostTender("a", terms));
-            new ContractCommands(hedger, ThinVenue::pause, Provider.TERMINAL)
+            new ContractCommands(provider, ThinVenue::pause, Provider.TERMINAL)
                     .answer(new AnswerTender(1, Optional.of(new BigDecimal("2.50"))));
             lab.sign(1, Optional.empty());
             return null;

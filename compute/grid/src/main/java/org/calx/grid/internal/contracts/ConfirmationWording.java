@@ -76,7 +76,7 @@ public record ConfirmationWording(
 
             Close-out: the defaulter is paid no gain. In a default that the venue declares, its creditors get the gain that both the curve \
             and a signed replacement show, less %d %% of the replaced rent. A declared provider's working machines run on. \
-            If the contract counts as its margin, the fall that the buyer has secured prepays rent, up to the provider's debt to the clearing house.""");
+            A deposit also counts as margin for its owner's opposite futures, so damages above the curve rank after that owner's margin.""");
 
     private static final ConfirmationWording CHINESE = new ConfirmationWording(
             "uuuu年M月d日 HH:mm",
@@ -104,7 +104,7 @@ public record ConfirmationWording(
             "\n远期曲线：按交易场所公布的斜率调整后的指数，不受报价影响。任何一方均可通过替代招标检验赔偿金额。",
             "\n终止结算：一方因对方违约而在未付月份上获益的，应支付该收益；月份被取消的，可扣除其租金的 %d%%。交易场所宣布的违约同样构成本合同的违约。此时供应商正常运行的机器按替代价格继续提供，不再设担保，直至买方终止合同。",
             "\n远期曲线：整个合同期均采用指数 %s 及签约时的斜率，不受报价影响。守约方通过招标签订替代合同的，按其价格确定赔偿，但比按曲线计算的金额最多高出违约方的保证金。",
-            "\n终止结算：违约方不获得任何收益。交易场所宣布违约的，远期曲线和已签订的替代合同均证实的收益，扣除被替代月份租金的 %d%% 后归其债权人。供应商被宣布违约后，正常运行的机器继续提供。合同已计入其期货保证金的，买方为价格下跌提供的担保用于预付租金，以供应商对清算所的欠款为限。");
+            "\n终止结算：违约方不获得任何收益。交易场所宣布违约的，远期曲线和已签订的替代合同均证实的收益，扣除被替代月份租金的 %d%% 后归其债权人。供应商被宣布违约后，正常运行的机器继续提供。合同保证金同时计入缴纳方反向期货的保证金，因此超出曲线金额的赔偿，顺位在该方的期货保证金之后。");
 
     public static ConfirmationWording of(TermsLanguage language) {
         return language == TermsLanguage.ZH ? CHINESE : ENGLISH;

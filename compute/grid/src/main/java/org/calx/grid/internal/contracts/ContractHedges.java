@@ -27,6 +27,8 @@ import org.calx.view.ProductView;
 /**
  * Reports each party's unpaid hours at a fixed price to the exchange, with the cash that secures their gain, so that they offset its
  * futures. It compares with the exchange's state and sends what differs, so a crash or a restore does no harm.
+ *
+ * <p>A default may never collect the contract's gain. So the offset is at most the party's own deposit, which that gain sets free.
  */
 public final class ContractHedges {
     private static final long DAY_HOURS = 24;
@@ -84,6 +86,55 @@ public final class ContractHedges {
                         new SetContractHedge(row.accountId(), row.productId(), row.contractId(), 0, 0, 0, 0, 0, 0)));
     }
 
+    /** Lowers a contract's offsets before released cash reaches its account, where it would count twice. Call it in the releasing transaction. */
+    public void onReleased(FirmContract contract) {
+        if (!contract.isGainForCreditors) {
+            return;
+        }
+        for (ContractSide side : ContractSide.values()) {
+            long depositMicros = contractValues.of(contract).unclaimedDepositMicros(side);
+            runtime.venue().accounts().backings().of(contract.party(side).accountId).contracts().stream()
+                    .filter(row -> row.contractId() == contract.id)
+                    .filter(row -> row.gainMicros() + row.securityMicros() > depositMicros)
+                    .forEach(row -> send(securedByDeposit(row, depositMicros)));
+        }
+    }
+
+    /** Returns a hedge whose deposit secures its present gain first, and a further gain with the rest. */
+    private static SetContractHedge securedByDeposit(SetContractHedge row, long depositMicros) {
+        long gainMicros = Math.min(row.gainMicros(), depositMicros);
+        return withAmounts(row, gainMicros, depositMicros - gainMicros);
+    }
+
+    /** Returns a hedge under the terms of release 0.6.0, which pay a defaulter its gain from the other party's security. */
+    private Optional<SetContractHedge> securedByOtherParty(
+            SetContractHedge row, FirmContract contract, ContractSide side, long gainMicros) {
+        // A loss that the party has not posted itself does not come back to it when prices turn.
+        if (-gainMicros > contract.party(side).heldMicros) {
+            return Optional.empty();
+        }
+        // The provider's security pays the holders of the paid months first.
+        long paidRiseMicros = Math.max(0, contractValues.of(contract).riseMicros(month -> month.leaseId != 0));
+        long securityMicros = side == ContractSide.BUYER
+                ? Math.max(0, contract.provider.securityMicros() - paidRiseMicros)
+                : contract.buyer.securityMicros();
+        return Optional.of(
+                withAmounts(row, Math.min(row.gainMicros(), securityMicros), Math.max(0, securityMicros - gainMicros)));
+    }
+
+    private static SetContractHedge withAmounts(SetContractHedge row, long gainMicros, long securityMicros) {
+        return new SetContractHedge(
+                row.accountId(),
+                row.productId(),
+                row.contractId(),
+                row.firstDay(),
+                row.lastDay(),
+                row.dailyUnits(),
+                gainMicros,
+                securityMicros,
+                row.fixingMicros());
+    }
+
     private void send(SetContractHedge row) {
         if (inFlight.size() < MAX_IN_FLIGHT) {
             inFlight.add(runtime.client()
@@ -118,16 +169,6 @@ public final class ContractHedges {
         }
         int sign = isBuyer ? 1 : -1;
         long gainMicros = sign * value.riseMicros(Month::isUnpaid);
-        // A loss that the party has not posted itself does not come back to it when prices turn.
-        if (-gainMicros > contract.party(side).heldMicros) {
-            return Optional.empty();
-        }
-        // The provider's security pays the holders of the paid months first.
-        long securityMicros = isBuyer
-                ? Math.max(
-                        0,
-                        contract.provider.securityMicros() - Math.max(0, value.riseMicros(month -> month.leaseId != 0)))
-                : contract.buyer.securityMicros();
         AccountView account = runtime.venue().accounts().get(contract.party(side).accountId);
         long hedgedUnitS = 0;
         for (Month month : gainMicros > 0 ? months : List.<Month>of()) {
@@ -138,19 +179,22 @@ public final class ContractHedges {
                 .mapToLong(month -> contract.gpus * (month.endS - month.startS))
                 .sum();
         long hedgedMicros = WideMath.multiplyDivideDown(Math.max(0, gainMicros), hedgedUnitS, unpaidUnitS);
-        return Optional.of(new SetContractHedge(
+        SetContractHedge row = new SetContractHedge(
                 account.accountId,
                 product.spec.productId(),
                 contract.id,
                 (int) Math.ceilDiv(months.getFirst().startS, DAY_S),
                 (int) (months.getLast().endS / DAY_S) - 1,
                 sign * contract.gpus * DAY_HOURS,
-                Math.clamp(hedgedMicros, 0, Math.clamp(gainMicros, 0, securityMicros)),
-                Math.max(0, securityMicros - gainMicros),
-                product.fixings.last().map(last -> last.fixing().priceMicros()).orElse(0L)));
+                Math.min(hedgedMicros, Math.max(0, gainMicros)),
+                0,
+                product.fixings.last().map(last -> last.fixing().priceMicros()).orElse(0L));
+        return contract.isGainForCreditors
+                ? Optional.of(securedByDeposit(row, value.unclaimedDepositMicros(side)))
+                : securedByOtherParty(row, contract, side, gainMicros);
     }
 
-    /** Whether the party's default can bring the contract's gain to the clearing house. Financed rent belongs to an investor. */
+    /** Whether the party's default can bring the contract's cash to the clearing house. An investor in its rent comes first. */
     private static boolean counts(FirmContract contract, ContractSide side) {
         return contract.state == FirmContractState.ACTIVE
                 && contract.pricing == ContractPricing.FIXED

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.state.FirmContract.Month;
 import org.calx.grid.state.Amounts;
@@ -170,21 +169,9 @@ public final class ContractValue {
                 .sum();
     }
 
-    /** Returns what the buyer has prepaid of some months in the provider's default, which has lowered their fixed price. */
-    public long prepaidMicros(Predicate<Month> which) {
-        if (contract.pricing != ContractPricing.FIXED) {
-            return 0;
-        }
-        return contract.months.stream()
-                .filter(which)
-                .mapToLong(month ->
-                        valueMicros(contract.netPriceMicros() - priceMicros(month), contract.unitS(month::equals)))
-                .sum();
-    }
-
-    /** Returns what a default costs the other party on some unpaid months, once a provider has refunded their prepayment. A gain is negative. */
+    /** Returns what a default costs the other party on some unpaid months. A gain is negative. */
     public long lossMicros(ContractSide defaulter, Predicate<Month> which) {
-        return defaulter == ContractSide.BUYER ? -riseMicros(which) : riseMicros(which) - prepaidMicros(which);
+        return defaulter == ContractSide.BUYER ? -riseMicros(which) : riseMicros(which);
     }
 
     /** The deposit: a share of the unpaid rent for the buyer, and for the provider of the months that may still earn credits. */
@@ -203,6 +190,17 @@ public final class ContractValue {
                         + (side == ContractSide.BUYER
                                 ? Math.max(0, -riseMicros)
                                 : Math.max(0, riseMicros) + disputedRiseMicros() + resoldRiseMicros());
+    }
+
+    /**
+     * Returns a party's deposit for the unpaid months, less the security that it has not posted in its own cash. The other party needs
+     * none of that amount after a move in this party's favour.
+     */
+    public long unclaimedDepositMicros(ContractSide side) {
+        FirmContract.Party party = contract.party(side);
+        long depositMicros = rentMicros(Month::isUnpaid) / 100 * party.depositPercent;
+        long unpostedMicros = Math.max(0, requiredMicros(side) - party.heldMicros);
+        return Math.max(0, depositMicros - unpostedMicros);
     }
 
     /** The rise on past hours whose settlement a dispute has delayed, and which may still turn out to be undelivered. */

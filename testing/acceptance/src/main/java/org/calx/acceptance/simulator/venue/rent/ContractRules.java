@@ -5,7 +5,6 @@ import java.util.function.Predicate;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.core.ledger.HouseAccount;
 import org.calx.finance.delivery.LeaseContract;
-import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.internal.state.DamagesTest;
@@ -13,16 +12,13 @@ import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
 import org.calx.grid.internal.state.Tender;
 import org.calx.grid.state.Account;
-import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
-import org.calx.view.Detail;
-import org.calx.view.VenueMirror;
 
 /** What the parties to a firm contract pay each other beside rent and credits. */
 record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContract contract) {
     private static final long REPLACEMENT_COST_PERCENT = 2;
 
-    /** A defaulter pays the loss on the unpaid months. It gets no gain, and a provider returns what was prepaid. */
+    /** A defaulter pays the loss on the unpaid months. It gets no gain. */
     void expectCloseOut() {
         ContractTerms terms = new ContractTerms(commit, before);
         FirmContract.Month last = before.months.stream()
@@ -33,13 +29,9 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
         if (before.runOnS != contract.runOnS) {
             expectCloseOut(
                     ContractSide.PROVIDER, terms.riseMicros(month -> month.isUnpaid() && month.resoldUnitS == 0));
-        } else if (defaulter == null) {
-            expectPrepayment(terms);
-        } else {
+        } else if (defaulter != null) {
             long lossMicros = terms.lossMicros(defaulter, FirmContract.Month::isUnpaid);
-            long refundMicros =
-                    defaulter == ContractSide.BUYER ? 0 : terms.sum(FirmContract.Month::isUnpaid, terms::prepaidMicros);
-            expectCloseOut(defaulter, Math.max(0, lossMicros) + refundMicros);
+            expectCloseOut(defaulter, lossMicros);
             if (contract.damagesTest != null) {
                 before.months.stream()
                         .filter(FirmContract.Month::isUnpaid)
@@ -74,47 +66,6 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 micros);
     }
 
-    /** A fixed rent falls only by what the buyer prepays to a declared provider: at most the fall of the curve, and the trading debt. */
-    private void expectPrepayment(ContractTerms terms) {
-        if (contract.pricing != ContractPricing.FIXED || before.months.isEmpty()) {
-            return;
-        }
-        Predicate<FirmContract.Month> isWhole = month -> month.isUnpaid() && month.resoldUnitS == 0;
-        long micros = terms.sum(
-                isWhole,
-                month -> Hours.costMicros(
-                        terms.priceMicros(month) - terms.priceMicros(contract.months.get(before.months.indexOf(month))),
-                        terms.unitS(month)));
-        if (micros != 0) {
-            // The cut of an hour's price is rounded up to a micro.
-            long roundingMicros = Hours.costMicros(1, terms.sum(isWhole, terms::unitS));
-            long maxMicros = Math.min(-terms.riseMicros(isWhole), providersDebtMicros() + roundingMicros);
-            boolean isDeclared = commit.store.account(contract.provider.accountId).closeOut != null;
-            commit.requireWithin("grid.close_out", contract, micros, 0, isDeclared ? maxMicros : 0);
-            expectCloseOut(ContractSide.BUYER, micros);
-        }
-    }
-
-    /** Returns what the log shows the provider to owe the clearing house. */
-    private long providersDebtMicros() {
-        VenueMirror venue = new VenueMirror(Detail.ACCOUNTS);
-        commit.world
-                .venue()
-                .events()
-                .forEach(
-                        each -> venue.onEvent(each.sequence(), each.timestampNs(), each.lastOfCommand(), each.event()));
-        FirmContract.Party party = before.provider;
-        long waterfallMicros = venue.obligations().declaredDefaults().stream()
-                .filter(row -> row.accountId() == party.accountId)
-                .mapToLong(row -> row.unrecoveredMicros())
-                .sum();
-        long debtMicros = waterfallMicros
-                - venue.accounts()
-                        .get(party.accountId)
-                        .equityMicros(Currency.valueOf(commit.world.setup().currency()));
-        return Math.max(0, debtMicros);
-    }
-
     /** A payment to a declared defaulter first cancels what that owes the payer. */
     private void checkSetOff(int payerId, int payeeId, long dueMicros) {
         long micros = GridStore.sumMicros(
@@ -147,7 +98,7 @@ record ContractRules(Commit commit, Sales sales, FirmContract before, FirmContra
                 month -> month.leaseId == 0 && month.startS >= signed.months.getFirst().startS;
         long riseMicros = Hours.costMicros(
                 netPriceMicros(signed) - netPriceMicros(contract), terms.sum(isReplaced, terms::unitS));
-        long signedMicros = tender.isSale ? -riseMicros - terms.sum(isReplaced, terms::prepaidMicros) : riseMicros;
+        long signedMicros = tender.isSale ? -riseMicros : riseMicros;
         long curveMicros = terms.sum(isReplaced, month -> test.monthLossesMicros.get(month.startS));
         long earlierMicros = test.lossMicros - curveMicros;
         long lossMicros = earlierMicros + signedMicros;

@@ -3,7 +3,6 @@ package org.calx.acceptance.simulator.venue.rent;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.IndexRent;
@@ -70,18 +69,9 @@ record ContractTerms(Commit commit, FirmContract contract) {
         });
     }
 
-    /** What a month's rent is below the signed one. */
-    long prepaidMicros(FirmContract.Month month) {
-        return contract.pricing == ContractPricing.FIXED
-                ? Hours.costMicros(Vat.netMicros(contract, contract.priceMicros) - priceMicros(month), unitS(month))
-                : 0;
-    }
-
-    /** The other party's loss by a default. A buyer's counts from the signed price. */
+    /** The other party's loss by a default. */
     long lossMicros(ContractSide defaulter, Predicate<FirmContract.Month> which) {
-        return defaulter == ContractSide.BUYER
-                ? -riseMicros(which)
-                : riseMicros(which) - sum(which, this::prepaidMicros);
+        return defaulter == ContractSide.BUYER ? -riseMicros(which) : riseMicros(which);
     }
 
     /** The rulebook takes a percentage of whole hundreds of micros. */

@@ -141,12 +141,7 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
         for (int index = 0; index < contract.months.size(); index++) {
             FirmContract.Month old = before.months.isEmpty() ? new FirmContract.Month() : before.months.get(index);
             FirmContract.Month month = contract.months.get(index);
-            // ContractRules requires a prepayment for any change of such a month's price.
-            boolean mayBePrepaid = contract.pricing == ContractPricing.FIXED
-                    && old.priceMicros != null
-                    && month.isUnpaid()
-                    && month.resoldUnitS == 0;
-            if (!mayBePrepaid && month.priceMicros != null && !month.priceMicros.equals(old.priceMicros)) {
+            if (month.priceMicros != null && !month.priceMicros.equals(old.priceMicros)) {
                 commit.requireEqual(
                         "wrong-price",
                         contract,
