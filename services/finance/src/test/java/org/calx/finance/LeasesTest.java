@@ -15,7 +15,9 @@ import java.time.Duration;
 import org.calx.finance.api.Covering.DealState;
 import org.calx.finance.api.Leasing.LeaseReceivableView;
 import org.calx.finance.api.Leasing.SwapView;
+import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.state.Grid;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.testkit.venue.ClockedVenue;
@@ -131,9 +133,31 @@ class LeasesTest extends VenueTestBase {
     }
 
     @Test
-    void theProviderPaysTheCommissionOnRentThatItHasSold() throws IOException {
+    void rentIsSoldNetOfTheCommissionAndLeavesNoArrears() throws IOException {
         venue.configureGrid("commission.percent = 2.5");
         rent(10);
+        assertThatThrownBy(this::sell).hasMessageContaining("at most 195.00");
+        offer(1, "195");
+        venue.act(INVESTOR, "buy_lease_receivable", "'id': 1");
+        venue.drain(BORROWER, 0);
+
+        run(5);
+        assertThat(sold().collected()).isPositive();
+        assertThat(sold().arrears()).isZero();
+        run(9);
+
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("5");
+        assertThat(venue.cash(BORROWER).doubleValue())
+                .as("each commission is rounded down")
+                .isCloseTo(0, within(0.0001));
+    }
+
+    @Test
+    void theProviderPaysTheCommissionOnTheSoldRentOfAnEarlierReleasesLease() throws IOException {
+        venue.configureGrid("commission.percent = 2.5");
+        rent(10);
+        Grid grid = ((GridService) venue.grid.service).grid;
+        grid.transact(() -> grid.changed(grid.leases.get(1)).taxBps = null);
         sell();
         run(14);
 

@@ -13,6 +13,7 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.api.ContractApi.ContractSide;
 import org.calx.grid.internal.api.ContractApi.FirmContractState;
 import org.calx.grid.internal.contracts.Deposits;
+import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.ContractValue;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Amounts;
@@ -135,6 +136,19 @@ public record LeaseFacts(Grid grid, Bills bills) {
                     .max()
                     .orElse(first.endS);
             Recourse recourse = grid.contracts.find(id).map(this::recourse).orElse(new Recourse(0, 0));
+            long pastRentMicros = recourse.dueMicros
+                    + parts.stream()
+                            .mapToLong(lease -> pastRentMicros(lease, first))
+                            .sum();
+            long comingRentMicros = recourse.comingMicros
+                    + open.stream()
+                            .mapToLong(lease -> unpaidMicros(lease, first.seller))
+                            .sum();
+            long commissionFreeMicros = parts.stream()
+                    .mapToLong(lease -> lease.outageMicros + (lease.isOver() ? feesMicros(lease, first.seller) : 0))
+                    .sum();
+            // The rent of a lease of release 0.6 or earlier may already be sold with its commission.
+            Commission commission = first.taxBps == null ? Commission.NONE : Commission.of(grid.sql(), id);
             return new Contract(
                     id,
                     first.seller,
@@ -143,14 +157,8 @@ public record LeaseFacts(Grid grid, Bills bills) {
                     grid.cluster(first.clusterId).simulated,
                     open.stream().mapToLong(lease -> lease.settledS).min().orElse(endS),
                     endS,
-                    recourse.dueMicros
-                            + parts.stream()
-                                    .mapToLong(lease -> earnedMicros(lease, first))
-                                    .sum(),
-                    recourse.comingMicros
-                            + open.stream()
-                                    .mapToLong(lease -> unpaidMicros(lease, first.seller))
-                                    .sum(),
+                    pastRentMicros - commission.shareMicros(pastRentMicros) + commissionFreeMicros,
+                    comingRentMicros - commission.shareMicros(comingRentMicros),
                     recourse.comingMicros == 0
                             && parts.stream().noneMatch(lease -> lease.isOpen() || mayLoseFee(lease))
                             && !holdsDefaultersDeposit(id));
@@ -199,24 +207,19 @@ public record LeaseFacts(Grid grid, Bills bills) {
     }
 
     /** With recourse, the provider of a firm lease owes an investor the rent of all past hours, and of those that it has given up. */
-    private long earnedMicros(Lease lease, Lease first) {
+    private long pastRentMicros(Lease lease, Lease first) {
         int provider = first.seller;
-        long feesMicros = lease.isOver() ? feesMicros(lease, provider) : 0;
         if (first.isFirm) {
-            return feesMicros
-                    + lease.outageMicros
-                    + lease.netMicros(lease.undeliveredMicros)
+            return lease.netMicros(lease.undeliveredMicros)
                     + rentMicros(
                             lease,
                             (placement, fromS, toS) -> bookedUnitS(placement, fromS, Math.min(toS, lease.settledS)));
         }
-        return feesMicros
-                + lease.outageMicros
-                + rentMicros(
-                        lease,
-                        (placement, fromS, toS) -> grid.cluster(placement.clusterId).accountId == provider
-                                ? placement.usage.sum(fromS, Math.max(fromS, Math.min(toS, lease.settledS)))
-                                : 0);
+        return rentMicros(
+                lease,
+                (placement, fromS, toS) -> grid.cluster(placement.clusterId).accountId == provider
+                        ? placement.usage.sum(fromS, Math.max(fromS, Math.min(toS, lease.settledS)))
+                        : 0);
     }
 
     private long feesMicros(Lease lease, int provider) {

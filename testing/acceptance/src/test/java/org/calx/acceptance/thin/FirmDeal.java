@@ -35,6 +35,7 @@ final class FirmDeal implements Actor {
 
     private static final int GPUS = 8;
     private static final int MONTHS = 24;
+    private static final BigDecimal SHARE_AFTER_COMMISSION = new BigDecimal("0.975");
     private static final BigDecimal LENDERS_GAIN = BigDecimal.valueOf(300);
     private static final BigDecimal CASH = BigDecimal.valueOf(500_000);
 
@@ -71,7 +72,9 @@ final class FirmDeal implements Actor {
         firstIndex = venue.index();
         price = BigDecimal.valueOf(firstIndex + random.nextDouble(0.3)).setScale(2, RoundingMode.HALF_UP);
         // After the lab's default the lender is paid as time passes, so its rent ends a day into the cancelled months.
-        face = price.multiply(BigDecimal.valueOf(GPUS * 24 * (isRise ? 365 : 32)));
+        face = price.multiply(BigDecimal.valueOf(GPUS * 24 * (isRise ? 365 : 32)))
+                .multiply(SHARE_AFTER_COMMISSION)
+                .setScale(2, RoundingMode.DOWN);
         BillHedge.enter(venue, lab, dealer);
         agreedDecay = RulebookSlope.decayPpm(venue.fixings()) / 1e6;
         contractId = sign();

@@ -121,11 +121,16 @@ final class Investors {
         Lease first = store.leases.get(rent.leaseId);
         FirmContract contract = isBefore ? store.contracts.before(rent.leaseId) : store.contracts.get(rent.leaseId);
         long micros = contract == null ? 0 : new ContractTerms(commit, contract).recourseMicros();
+        long commissionFreeMicros = 0;
         for (Lease part : store.parts(rent.leaseId).toList()) {
             Lease lease = isBefore && !settledS.containsKey(part.id) ? store.leases.before(part.id) : part;
-            micros += lease == null ? 0 : feesMicros(lease, first.seller) + rentMicros(lease, first);
+            if (lease != null) {
+                micros += rentMicros(lease, first);
+                commissionFreeMicros += feesMicros(lease, first.seller) + lease.outageMicros;
+            }
         }
-        return Math.clamp(micros - rent.fromMicros, 0, rent.faceMicros);
+        long commissionMicros = micros * commit.shown.commissionBps / ShownTerms.WHOLE_BPS;
+        return Math.clamp(micros - commissionMicros + commissionFreeMicros - rent.fromMicros, 0, rent.faceMicros);
     }
 
     private long feesMicros(Lease lease, int providerId) {
@@ -162,6 +167,6 @@ final class Investors {
                                 : Hours.usedUnitS(node, fromS, toS));
             }
         }
-        return Vat.netMicros(lease, priceSeconds / Hours.HOUR_S + lease.undeliveredMicros) + lease.outageMicros;
+        return Vat.netMicros(lease, priceSeconds / Hours.HOUR_S + lease.undeliveredMicros);
     }
 }
