@@ -44,9 +44,9 @@ class FitPricesTest extends PriceStoryBase {
         venue.up();
         agents = new HttpRpc(venue.url());
         lab = customer();
-        Client provider = provider("3.90");
-        provider("3.90");
-        provider("3.90");
+        Client provider = provider("3.90", 8);
+        provider("3.90", 8);
+        provider("3.90", 8);
         moveTo(0, "09:30");
 
         aCallAndAPutKeepParity(provider);

@@ -3,6 +3,7 @@ package org.calx.acceptance.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -19,7 +20,10 @@ import tools.jackson.databind.JsonNode;
 @Tag("long")
 class NetOfTaxTest extends PriceStoryBase {
     private static final String FRENCH = "FR32123456789";
-    private static final int RENTERS = 20;
+    private static final int NODES_PER_PROVIDER = 4;
+
+    /** They fill the three providers in order, and give the index of rents its ten votes. */
+    private static final int RENTERS = 3 * NODES_PER_PROVIDER;
 
     @Test
     void vatReachesOnlyTheBills() throws IOException {
@@ -33,11 +37,11 @@ class NetOfTaxTest extends PriceStoryBase {
         venue.up();
         agents = new HttpRpc(venue.url());
         Client investor = customer();
-        Client provider = provider("2.975");
+        Client provider = provider("2.975", NODES_PER_PROVIDER);
         allowFinance(investor);
         allowFinance(provider);
-        provider("2.975");
-        register(provider("2.975"), "DE", "DE222222222");
+        provider("2.975", NODES_PER_PROVIDER);
+        register(provider("2.975", NODES_PER_PROVIDER), "DE", "DE222222222");
         List<Client> renters =
                 IntStream.range(0, RENTERS).mapToObj(_ -> customer()).toList();
         Client officer = venue.client(0, "compliance");
@@ -66,10 +70,14 @@ class NetOfTaxTest extends PriceStoryBase {
         sellRent(provider, investor);
         moveTo(1, "18:00");
         moveTo(1, "20:30");
-        Poll.slowlyUntil("the index of rents is net", () -> prints().contains(",H100-RENT,2.500000,"));
+        Poll.slowlyUntil("the index of rents is printed", () -> prints().contains(",H100-RENT,"));
+        assertThat(prints()).contains(",H100-RENT,2.500000,");
         moveTo(2, "03:00");
 
-        Poll.slowlyUntil("64 hours are billed", () -> billed(german) == 190.40 && billed(french) == 160);
+        Poll.slowlyUntil("all leases are settled", () -> renters.stream()
+                .allMatch(renter -> leaseAmount(renter, "held").signum() == 0));
+        assertThat(leaseAmount(german, "billed")).as("64 hours with VAT").isEqualByComparingTo("190.40");
+        assertThat(leaseAmount(french, "billed")).isEqualByComparingTo("160");
         assertThat(call(investor, "private/grid.get_fleet", "").get("earned").decimalValue())
                 .as("escrow pays all of the sold rent")
                 .isEqualByComparingTo("156");
@@ -93,7 +101,7 @@ class NetOfTaxTest extends PriceStoryBase {
     private void sellRent(Client provider, Client investor) {
         JsonNode leaseId = call(provider, "private/grid.get_sales", "").findValue("lease_id");
         JsonNode signed = call(provider, "private/grid.get_lease_statement", "'lease_id': %s", leaseId);
-        assertThat(signed.get("statement").asString()).contains("\"unpaid_micros\":160000000");
+        assertThat(signed.get("statement").asString()).contains("\"unpaid_micros\":156000000");
         JsonNode offer = call(
                 provider,
                 "private/finance.offer_lease_receivable",
@@ -112,8 +120,8 @@ class NetOfTaxTest extends PriceStoryBase {
                 call(party, "public/finance.get_info", "").get("agent_id"));
     }
 
-    private static double billed(Client buyer) {
-        return call(buyer, "private/grid.get_leases", "").findValue("billed").asDouble();
+    private static BigDecimal leaseAmount(Client buyer, String field) {
+        return call(buyer, "private/grid.get_leases", "").findValue(field).decimalValue();
     }
 
     private static void register(Client buyer, String country, String taxId) {

@@ -81,7 +81,7 @@ abstract class PriceStoryBase {
         return client;
     }
 
-    Client provider(String price) {
+    Client provider(String price, int nodes) {
         Client owner = customer();
         // The stand-in joins as a real cluster, because simulated machines reach no real fixing.
         SimulatedCluster cluster = new SimulatedCluster(
@@ -91,7 +91,10 @@ abstract class PriceStoryBase {
         cluster.join(
                 call(owner, "private/grid.create_join_token", "").get("token").asString(), "cluster" + accounts, "DE");
         cluster.offer(
-                8, GradeClass.A, BigDecimal.ONE, new Price("H100", new BigDecimal(price), false, Optional.empty(), 0));
+                nodes,
+                GradeClass.A,
+                BigDecimal.ONE,
+                new Price("H100", new BigDecimal(price), false, Optional.empty(), 0));
         clusters.add(cluster);
         return owner;
     }
