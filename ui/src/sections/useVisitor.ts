@@ -3,13 +3,9 @@ import { isPersonal } from '../services/account/session';
 import { useExchange } from '../services/context';
 import type { Visitor } from './section';
 
-/** Whether the gateway offers what only a demo has. The demo's maker flag outlives a lost connection; its clock does not. */
+/** Whether the gateway says that it serves a demo, or offers what only a demo has. */
 export const useIsDemo = (): boolean =>
-  useStore(
-    useExchange().venue.store,
-    // A demo on several nodes has ordinary gateways, which differ only by their notice.
-    ({ pace, maker, notice }) => !!pace || !!maker?.demo || !!notice?.startsWith('Demo market with play money'),
-  );
+  useStore(useExchange().venue.store, ({ isDemo, pace, maker }) => isDemo || !!pace || !!maker?.demo);
 
 export function useVisitor(): Visitor {
   const { session, operator, services, venue } = useExchange();

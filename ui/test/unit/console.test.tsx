@@ -65,7 +65,7 @@ it('the inbox lists what waits in each service, and decides a dispute', async ()
     },
     ['operator'],
   );
-  for (const text of ['Held price', /H100 is held/, /Proposal 3/, 'Account 4']) await screen.findByText(text);
+  for (const text of ['Price to review', /H100 is held/, /Proposal 3/, 'Account 4']) await screen.findByText(text);
   expect(screen.queryByText('Account 5')).toBeNull();
 
   fireEvent.click(screen.getByRole('button', { name: 'Decide' }));

@@ -29,18 +29,18 @@ export function stubExchange() {
   const quotes = createStore<OptionsState>(() => ({ quotes: {} }));
   let options: Instrument[] = [];
   const select = vi.fn(() => Promise.resolve());
-  const venue = createStore<Omit<VenueState, 'clock' | 'notice' | 'attribution' | 'pace' | 'maker' | 'hasTour'>>(
-    () => ({
-      phases: { COMPUTE: 'open' },
-      businessDates: {},
-      marketIds: {},
-      halts: {},
-      productIds: {},
-      productHalts: {},
-      instrumentHalts: {},
-      settlements: {},
-    }),
-  );
+  const venue = createStore<
+    Omit<VenueState, 'clock' | 'notice' | 'attribution' | 'pace' | 'maker' | 'hasTour' | 'isDemo'>
+  >(() => ({
+    phases: { COMPUTE: 'open' },
+    businessDates: {},
+    marketIds: {},
+    halts: {},
+    productIds: {},
+    productHalts: {},
+    instrumentHalts: {},
+    settlements: {},
+  }));
   const operator = createStore<OperatorState>(() => ({ operator: null, error: null }));
   const order = vi.fn(() => Promise.resolve());
   const halt = vi.fn(() => Promise.resolve());

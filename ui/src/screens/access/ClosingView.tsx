@@ -9,36 +9,32 @@ import { useProof, type OwnCredentials } from './useProof';
 /** Each answer asks every service. */
 const PAUSE_MS = 10_000;
 
-/** The compute market's words for what most accounts have left. */
-const LEASE = /^lease (\d+)$/;
-const CARD_CREDIT = /^card credit of ([\d.]+)/;
-
-/** What one call ends, by a service's words for it without its number or name. */
+/** What one call ends, by its subject. */
 const ENDINGS: Partial<Record<string, (id: number, name: string) => [method: string, params: object]>> = {
   cluster: (cluster_id) => ['grid.remove', { cluster_id }],
   job: (job_id) => ['grid.cancel_job', { job_id }],
-  'lease order': (order_id) => ['grid.cancel_order', { order_id }],
-  'basis quote': (quote_id) => ['grid.cancel_basis', { quote_id }],
-  'served model': (_, name) => ['grid.delete_service', { name }],
-  'a bond': () => ['grid.set_bond', { amount: 0 }],
+  lease_order: (order_id) => ['grid.cancel_order', { order_id }],
+  basis_quote: (quote_id) => ['grid.cancel_basis', { quote_id }],
+  served_model: (_, name) => ['grid.delete_service', { name }],
+  bond: () => ['grid.set_bond', { amount: 0 }],
   title: (title_id) => ['finance.retire_title', { title_id }],
   bid: (id) => ['finance.cancel_bid', { request_id: requestId(), id }],
-  'currency quote': (id) => ['finance.cancel_currency_quote', { request_id: requestId(), id }],
+  currency_quote: (id) => ['finance.cancel_currency_quote', { request_id: requestId(), id }],
 };
 
-/** Where the rest is ended, by its kind and its words. */
-const PLACES: [RegExp, string][] = [
-  [/^cash -|refunds to pay/, '#billing/pay'],
-  [/^(cash|withdrawal) /, '#billing/withdraw'],
-  [/^position /, '#trade'],
-  [/^guarantee /, '#notices'],
-  [/ card /, '#card'],
-  [/ instance /, '#machines'],
-  [/ contract /, '#machines/months'],
-  [/ (units of|redemption|order for|unit loan) /, '#finance/funds'],
-  [/ loan /, '#finance/loans'],
-  [/ (receivable|policy|swap|pool) /, '#finance'],
-];
+/** The subjects and kinds that are ended on another page, by that page. */
+const PLACES = Object.entries({
+  '#billing/pay': ['debt', 'refunds'],
+  '#billing/withdraw': ['cash', 'withdrawal'],
+  '#trade': ['position'],
+  '#notices': ['guarantee'],
+  '#card': ['card_credit', 'card_debt', 'card_payment'],
+  '#machines': ['instance'],
+  '#machines/months': ['contract'],
+  '#finance/funds': ['units', 'fund_order', 'unit_loan'],
+  '#finance/loans': ['loan'],
+  '#finance': ['receivable', 'policy', 'swap', 'pool'],
+});
 
 interface Paper {
   number: string;
@@ -65,19 +61,19 @@ function useLastInvoices(issuers: string[]): () => Promise<void> {
 interface Obligation {
   kind: keyof ReturnType<typeof useCredentialTexts>['kinds'];
   detail: string;
+  subject?: string;
+  reference?: string;
 }
 
-const plain = (detail: string) => detail.replace(/^[\d.]+/, (amount) => String(Number(amount)));
-
 /** A service names the cash that it holds, and so does the exchange. */
-const isNoRepeat = ({ detail }: Obligation, _: number, all: Obligation[]) =>
-  !all.some((other) => other.kind === 'held_cash' && plain(detail) === plain(`${other.detail} held`));
+const isNoRepeat = ({ subject }: Obligation, _: number, all: Obligation[]) =>
+  subject !== 'held_cash' || !all.some(({ kind }) => kind === 'held_cash');
 
 /** Pays all ended leases at once, since each job of the last hours has left one. */
 function EndedLeases({ obligations }: { obligations: Obligation[] }) {
   const texts = useCredentialTexts();
   const { api } = useExchange();
-  const ids = obligations.flatMap(({ detail }) => LEASE.exec(detail)?.[1] ?? []).map(Number);
+  const ids = obligations.filter(({ subject }) => subject === 'lease').map(({ reference }) => Number(reference));
   if (ids.length === 0) return null;
   const payAll = async () => {
     // The venue rejects a lease that runs, is disputed or is another buyer's. Those stay in the list.
@@ -127,21 +123,18 @@ function Obligations({ own, issuers, invoiceNote }: { own: OwnCredentials; issue
     window.location.replace('#signin');
     session.signOut();
   };
-  const describe = ({ detail }: Obligation) => {
-    const [leaseId, credit] = [LEASE, CARD_CREDIT].map((pattern) => pattern.exec(detail)?.[1]);
-    return leaseId ? texts.lease(leaseId) : credit ? texts.cardCredit(credit) : <ServerText text={detail} />;
+  const describe = ({ detail, subject, reference = '' }: Obligation) => {
+    if (subject === 'lease') return texts.lease(reference);
+    return subject === 'card_credit' ? texts.cardCredit(reference) : <ServerText text={detail} />;
   };
-  const remedy = ({ kind, detail }: Obligation) => {
+  const remedy = ({ kind, detail, subject = kind, reference = '' }: Obligation) => {
     const link = (href: string, text: string) => (
       <LinkButton small href={href}>
         {text}
       </LinkButton>
     );
-    const leaseId = LEASE.exec(detail)?.[1];
-    if (leaseId) return link(`#machines/leases/${leaseId}`, texts.toLease);
-    const last = detail.slice(detail.lastIndexOf(' ') + 1);
-    const end = ENDINGS[detail] ?? ENDINGS[detail.slice(0, -last.length - 1)];
-    const ending = kind === 'service' && end?.(Number(last), last);
+    if (subject === 'lease') return link(`#machines/leases/${reference}`, texts.toLease);
+    const ending = ENDINGS[subject]?.(Number(reference), reference);
     if (ending)
       return (
         <Ask
@@ -151,8 +144,8 @@ function Obligations({ own, issuers, invoiceNote }: { own: OwnCredentials; issue
           onSubmit={() => api.call(`private/${ending[0]}`, ending[1])}
         />
       );
-    const place = PLACES.find(([pattern]) => pattern.test(`${kind} ${detail}`))?.[1];
-    return place && link(place, kind === 'cash' && !detail.startsWith('-') ? texts.toWithdrawals : texts.toLease);
+    const place = PLACES.find(([, subjects]) => subjects.includes(subject))?.[0];
+    return place && link(place, subject === 'cash' ? texts.toWithdrawals : texts.toLease);
   };
   return (
     <List<Obligation>

@@ -182,7 +182,8 @@ const useRecoverySources = (): Source[] => [
   useOpenItems('consortium'),
 ];
 
-const isHeldPrice = (problem: string) => /the fixing of .* is held/.test(problem);
+/** A process's problems begin with its name, and a standby's name adds a number. */
+const isOfIndex = (line: string) => line.split(/(?:-\d+)?: /)[0] === 'index';
 const itemOf = (text: string) => ({ id: text, detail: <Problem text={text} /> });
 
 function useVenueSources(signs: boolean): Source[] {
@@ -197,9 +198,9 @@ function useVenueSources(signs: boolean): Source[] {
   const supervises = services?.supervision !== undefined && roles.includes('compliance');
   return [
     sourceOf('price', readiness, ({ problems }) =>
-      problems.filter(isHeldPrice).map((text) => ({ ...itemOf(text), action: link('#operate/prices') })),
+      problems.filter(isOfIndex).map((text) => ({ ...itemOf(text), action: link('#operate/prices') })),
     ),
-    sourceOf('problem', readiness, ({ problems }) => problems.filter((text) => !isHeldPrice(text)).map(itemOf)),
+    sourceOf('problem', readiness, ({ problems }) => problems.filter((text) => !isOfIndex(text)).map(itemOf)),
     useSource<{ proposal_id: number; privilege: string }[]>('approval', 'calx.get_proposals', !signs && {}, (all) =>
       all.map(({ proposal_id: id, privilege }) => ({ id, detail: texts.approval(id, privilege.replaceAll('_', ' ')) })),
     ),

@@ -26,7 +26,7 @@ const en = {
   },
   kinds: {
     openItem: 'Open item',
-    price: 'Held price',
+    price: 'Price to review',
     card: 'Card',
     problem: 'Problem',
     setup: 'Checklist',

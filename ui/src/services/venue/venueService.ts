@@ -51,6 +51,7 @@ export interface VenueState {
   maker: { demo: boolean; pages: string[] } | null;
   /** Whether this is a demo with a tour and roles; null until the exchange has said. */
   hasTour: boolean | null;
+  isDemo: boolean;
 }
 
 const UNKNOWN: VenueState = {
@@ -68,6 +69,7 @@ const UNKNOWN: VenueState = {
   pace: null,
   maker: null,
   hasTour: null,
+  isDemo: false,
 };
 
 /** A text that changes with every market's business date and phase. */
@@ -130,12 +132,13 @@ export function createVenueService(rpc: RpcClient, hub: ChannelHub) {
       store.setState({ pace });
     },
     suspend: () =>
-      store.setState(({ notice, attribution, maker, hasTour }) => ({
+      store.setState(({ notice, attribution, maker, hasTour, isDemo }) => ({
         ...UNKNOWN,
         notice,
         attribution,
         maker,
         hasTour,
+        isDemo,
       })),
   };
 }
@@ -162,6 +165,7 @@ function parseVenue(raw: Wire, before: VenueState, language: string): VenueState
       : before.attribution,
     pace: parsePace(raw.demo_clock),
     hasTour: raw.demo_tour === true,
+    isDemo: raw.demo === true,
     maker: {
       demo: raw.demo_maker === true,
       pages: Array.isArray(raw.maker_pages) ? raw.maker_pages.flatMap((origin) => str(origin) ?? []) : [],

@@ -1,9 +1,8 @@
 import type { ReactNode } from 'react';
 import { Button, Table } from '../../../kit';
 import { useTranslated } from '../../../sections/section';
-import { GetCalx } from '../../shared/GetCalx';
 import { saveTable } from '../saveTable';
-import { inChinese } from './notes';
+import { inChinese, inEnglish } from './notes';
 import { TEXTS } from './texts';
 
 /** A row as the service returns it. */
@@ -73,8 +72,8 @@ export function Figures({ title, rows, columns, action, fileName }: Props) {
 
 /** What the service has left out or assumed. It writes them in English, which stays where no translation is known. */
 export function Notes({ notes }: { notes: string[] }) {
-  const translate = useTranslated<typeof inChinese>({ en: () => undefined, zh: inChinese });
-  const paragraphs = notes.map((note) => {
+  const translate = useTranslated<typeof inChinese>({ en: inEnglish, zh: inChinese });
+  return notes.map((note) => {
     const translated = translate(note);
     return (
       <p key={note} className="muted" lang={translated ? undefined : 'en'}>
@@ -82,10 +81,4 @@ export function Notes({ notes }: { notes: string[] }) {
       </p>
     );
   });
-  return (
-    <>
-      {paragraphs}
-      {notes.some((note) => (translate(note) ?? note).includes('calx tender')) && <GetCalx />}
-    </>
-  );
 }

@@ -96,6 +96,9 @@ const PATTERNS = CHINESE.map(
     [new RegExp(`^${english.replace(/[.?]/g, '\\$&').replaceAll('*', '(.+)')}$`), chinese] as const,
 );
 
+/** Names the page in place of a command, as the Chinese texts do. */
+export const inEnglish = (note: string): string => note.replace('with calx tender post', 'under Machines, For months');
+
 export function inChinese(note: string): string | undefined {
   const known = PATTERNS.find(([pattern]) => pattern.test(note));
   return known && note.replace(...known);

@@ -184,6 +184,7 @@ final class GatewayCommand implements Callable<Integer> {
                                     Optional.of(new GatewayPresence()),
                                     silence,
                                     reads,
+                                    Optional.of(new DemoMark()).filter(_ -> shared.yes("demo", false)),
                                     GatewayReadiness.of(file))
                             .<GatewayExtension>flatMap(Optional::stream)
                             .toList()));

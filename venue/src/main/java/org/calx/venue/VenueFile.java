@@ -76,6 +76,7 @@ public final class VenueFile {
     private static final Set<String> GATEWAY_KEYS = Set.of(
             "notice",
             "notice-zh",
+            "demo",
             "attributions",
             "web-sockets",
             "orders-per-second",

@@ -158,7 +158,7 @@ public final class TableRows implements AutoCloseable {
             above++;
             // A spreadsheet's own note of the separator is no title.
             if (!cells[0].startsWith("sep=")) {
-                leaveOut(scanner.line(), "it is above the header");
+                leaveOut(scanner.line(), LeftOut.TITLE);
                 titles.add(String.join(" ", cells).strip());
             }
         }

@@ -18,6 +18,7 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Optional;
 import org.assertj.core.data.Offset;
 import org.calx.grid.api.Renting.LeaseId;
@@ -61,6 +62,9 @@ class FirmContractTest extends ContractTestBase {
                 .hasMessageContaining("free");
         assertThatThrownBy(() -> act(BOB, "get_contract")).hasMessageContaining("no contract");
         assertThat(market.grid.service.obligations(ALICE)).contains("contract " + contractId);
+        assertThat(market.unlisted("calx_closing_obstacles", Map.of("account_id", ALICE))
+                        .findValuesAsString("subject"))
+                .contains("contract", "held_cash");
     }
 
     @Test

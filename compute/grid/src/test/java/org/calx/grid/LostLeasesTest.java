@@ -10,42 +10,22 @@ import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.Market.h100;
 
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.money.LeaseFacts;
-import org.calx.grid.protocol.Usage.Interval;
-import org.calx.model.Currency;
-import org.calx.model.GapKind;
 import org.calx.service.internal.facts.EstateFacts.RentSale;
-import org.calx.service.internal.history.Losses;
 import org.calx.service.internal.recovery.CashCommand;
-import org.calx.service.internal.recovery.CashEvents;
-import org.calx.service.internal.recovery.LostMove;
 import org.calx.service.internal.recovery.LostNote;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import tools.jackson.databind.JsonNode;
 
-/** The store has lost a whole lease. An hour of it costs 19.04, of which 3.04 are tax. */
-class LostLeasesTest extends TaxTestBase {
-    private long startS;
-
-    @BeforeEach
-    void begin() throws IOException {
-        open("principal");
-        register(ALICE, "DE", "DE111111111");
-        register(SELLER, "DE", "DE222222222");
-        startS = market.nowS;
-    }
-
+/** The store has lost a whole lease. */
+class LostLeasesTest extends LossTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void deliveredHoursArePaidAndTaxedOnce(boolean isByCard) throws IOException {
@@ -110,6 +90,14 @@ class LostLeasesTest extends TaxTestBase {
     }
 
     @Test
+    void anEqualPaymentOfAnotherLeaseIsNoSoldRent() {
+        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+        restore(LostNote.of(0, "sold_rent", SELLER, 1, BOB, 10_000_000, SELLER, 2), archived(BOB, 10_000_000));
+
+        assertThat(items().toString()).contains("to account " + BOB);
+    }
+
+    @Test
     void aPaidLeaseIsNotPaidAgainForItsRounding() throws IOException {
         market.loseCommitsOf(() -> {
             market.rent(ALICE, h100(8, 4, Tier.STANDARD));
@@ -157,6 +145,21 @@ class LostLeasesTest extends TaxTestBase {
 
         assertThat(items()).isEmpty();
         assertThat(market.gain(ALICE)).isZero();
+    }
+
+    @Test
+    void theNewAccountOfALostBuyerPaysWhatWasPaid() {
+        int lostId = 99;
+        restore(archived(lostId, CashCommand.HELD, 38_080_000), archived(lostId, SELLER, 10_000_000));
+
+        market.unlisted(
+                "decide_open_item",
+                Map.of("item_id", items().getFirst().get("item_id"), "decision", "book", "account_id", ALICE));
+        rounds();
+
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-10");
+        assertThat(market.gain(SELLER)).isEqualByComparingTo("10");
     }
 
     @Test
@@ -276,14 +279,6 @@ class LostLeasesTest extends TaxTestBase {
         assertThat(market.grid.runtime.problems()).isEmpty();
     }
 
-    private static LostNote archived(int payee, long micros) {
-        return LostMove.note(
-                0,
-                LostMove.Witness.ARCHIVE,
-                new CashCommand(ALICE, payee, Currency.USD, micros, 1),
-                CashEvents.Place.NONE);
-    }
-
     @Test
     void usageThatOnlyAnAgentRemembersIsListedAfterALoss() {
         market.skip(2 * HOUR);
@@ -299,39 +294,5 @@ class LostLeasesTest extends TaxTestBase {
         report(cluster, "a", 2);
         assertThat(items()).isEmpty();
         assertThat(market.gain(SELLER)).isZero();
-    }
-
-    private void restore(LostNote... archived) {
-        market.grid.store.transact(sql -> {
-            Losses.note(new GridProvider(), sql, GapKind.RESTORE);
-            List.of(archived).forEach(note -> note.store(sql, Market.SENDER));
-            return null;
-        });
-        market.restart();
-    }
-
-    private void report(SimulatedCluster agent, String node, int hours) {
-        agent.report(List.of(new Interval(1, node, startS, startS + hours * HOUR, 8, Optional.empty())), List.of());
-        rounds();
-    }
-
-    private void decide(String decision) {
-        items().stream()
-                .filter(item -> item.hasNonNull(decision))
-                .forEach(item -> market.unlisted(
-                        "decide_open_item", Map.of("item_id", item.get("item_id"), "decision", decision)));
-        rounds();
-    }
-
-    /** Recovery takes a step each second. */
-    private void rounds() {
-        for (int i = 0; i < 3; i++) {
-            market.grid.cycle(Duration.ofSeconds(1));
-            market.work();
-        }
-    }
-
-    private List<JsonNode> items() {
-        return market.unlisted("get_open_items", Map.of()).valueStream().toList();
     }
 }

@@ -3,6 +3,8 @@ package org.calx.service;
 import java.util.List;
 import java.util.stream.Stream;
 import org.calx.service.account.Makers;
+import org.calx.service.internal.closing.ClosingObstacle;
+import org.calx.service.internal.facts.AccountFacts;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.Field;
@@ -31,18 +33,25 @@ public final class AccountExit {
                         .params(OfAccount.class)
                         .returnsList(String.class)
                         .example(new OfAccount(1), List.of("lease 7")),
-                (_, account) -> Stream.concat(
-                                service.obligations(account.accountId()).stream(),
-                                store == null
-                                        ? Stream.empty()
-                                        : runtime.recovery().obligations(account.accountId()).stream())
-                        .toList());
+                (_, account) -> ClosingObstacle.texts(obstacles(service, store, runtime, account.accountId())));
+        api.unlistedMethod(
+                new AccountFacts(name).obligations().spec(),
+                (_, account) -> obstacles(service, store, runtime, account.accountId()));
         api.unlistedMethod(
                 MethodSpec.command(prefix + ERASE, Access.OPERATOR, "Erases a closed account's personal data.")
                         .params(OfAccount.class)
                         .returns(Erasure.class)
                         .example(new OfAccount(1), Erasure.NOTHING),
                 (_, account) -> erase(service, store, runtime.makers(), account.accountId()));
+    }
+
+    private static List<ClosingObstacle> obstacles(
+            Service service, Store store, ServiceRuntime runtime, int accountId) {
+        Stream<ClosingObstacle> own = service instanceof ClosingObstacle.Source source
+                ? source.closingObstacles(accountId).stream()
+                : service.obligations(accountId).stream().map(ClosingObstacle::of);
+        List<String> items = store == null ? List.of() : runtime.recovery().obligations(accountId);
+        return Stream.concat(own, items.stream().map(ClosingObstacle::of)).toList();
     }
 
     private static Erasure erase(Service service, Store store, Makers makers, int accountId) {

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.calx.api.client.ExchangeCommands;
+import org.calx.model.AccountStatus;
 import org.calx.model.ProtocolVersion;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.facts.PaymentLinks;
@@ -24,6 +25,11 @@ record RuntimeRecovery(ServiceRuntime runtime, Supplier<Outbox> outbox) implemen
     @Override
     public long logNs() {
         return runtime.venue().estimatedLogNs();
+    }
+
+    @Override
+    public Optional<AccountStatus> statusOf(int accountId) {
+        return runtime.venue().accounts().find(accountId).map(account -> account.status());
     }
 
     @Override

@@ -55,6 +55,22 @@ class LostDealsTest extends VenueTestBase {
     }
 
     @Test
+    void theReturnOfASecondFundingIsNoCancellation() throws IOException {
+        venue.enrol(1);
+        long id = venue.act(BORROWER, "request_loan", Venue.terms(""));
+        backUp();
+        venue.send(LENDER, "fund_loan", "'id': " + id);
+        venue.send(LENDER, "fund_loan", "'id': " + id);
+        venue.work();
+        turnBack();
+        assertThat(items().toString()).contains("100000.00 USD returned");
+
+        decideAll("book");
+
+        assertThat(venue.loan(id).undrawn()).isEqualByComparingTo("100000");
+    }
+
+    @Test
     void aReversedDrawIsUndrawnAgain() throws IOException {
         venue.enrol(1);
         long id = funded("");

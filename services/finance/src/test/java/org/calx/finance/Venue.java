@@ -300,14 +300,18 @@ final class Venue implements AutoCloseable {
 
     /** Joins nodes of eight H100 at 2.50 to the grid, and registers their titles. */
     void enrol(int nodes) {
-        cluster = join(BORROWER);
+        enrol(BORROWER, nodes);
+    }
+
+    void enrol(int account, int nodes) {
+        cluster = join(account);
         cluster.offer(
                 nodes,
                 GradeClass.A,
                 BigDecimal.ONE,
                 new Price("H100", new BigDecimal("2.50"), false, Optional.empty(), 0));
         cluster.tick();
-        call(BORROWER, "register_titles", grid(BORROWER, "get_title_statement", "{}"));
+        call(account, "register_titles", grid(account, "get_title_statement", "{}"));
     }
 
     JsonNode grid(int account, String method, String params) {

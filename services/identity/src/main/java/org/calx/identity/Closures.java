@@ -22,6 +22,7 @@ import org.calx.model.DeliveryStatus;
 import org.calx.model.Privilege;
 import org.calx.model.ProtocolVersion;
 import org.calx.service.ServiceMethods;
+import org.calx.service.internal.closing.ClosingObstacle;
 import org.calx.service.internal.facts.AccountFacts;
 import org.calx.service.internal.facts.AccountFacts.OfAccount;
 import org.calx.service.internal.facts.FactClient;
@@ -64,7 +65,16 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
             ObligationKind kind,
 
             @Field("An amount, an instrument, or a service's words, such as `lease 7`; may be empty.")
-            String detail) {}
+            String detail,
+
+            @Field("A service's code for it, such as `lease`, `job` or `loan`; `debt` for negative cash.")
+            Optional<String> subject,
+
+            @Field("The subject's number, name or amount.") Optional<String> reference) {
+        Obligation(ObligationKind kind, String detail) {
+            this(kind, detail, Optional.empty(), Optional.empty());
+        }
+    }
 
     record Closing(
             @Field("What must be withdrawn or ended first.") List<Obligation> obligations) {}
@@ -76,10 +86,10 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
      * @param papers those that issue invoices
      */
     record Peers(
-            Map<String, FactClient<OfAccount, List<String>>> obligations,
+            Map<String, FactClient<OfAccount, List<ClosingObstacle>>> obligations,
             List<FactClient<TaxFacts.Leaver, TaxFacts.Documents>> papers) {
         static Peers of(ConfigFile config) {
-            Map<String, FactClient<OfAccount, List<String>>> running = new TreeMap<>();
+            Map<String, FactClient<OfAccount, List<ClosingObstacle>>> running = new TreeMap<>();
             AccountFacts.allObligations().forEach(fact -> FactClient.of(config, fact)
                     .ifPresent(client -> running.put(fact.owner(), client)));
             return new Peers(
@@ -131,7 +141,7 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
             requireInCharge(transaction, access.user(transaction, caller));
             return atExchange(access.context.account(caller.accountId()));
         });
-        Map<String, CompletableFuture<Optional<List<String>>>> answers = new TreeMap<>();
+        Map<String, CompletableFuture<Optional<List<ClosingObstacle>>>> answers = new TreeMap<>();
         peers.obligations.forEach((name, service) -> answers.put(
                 name,
                 Waits.completeOnTimeout(
@@ -142,10 +152,14 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
         answers.forEach((name, answer) -> answer.join()
                 .orElseThrow(() ->
                         ApiError.SERVICE_UNAVAILABLE.because("the " + name + " service does not answer; try again"))
-                .forEach(text -> open.add(
+                .forEach(obstacle -> open.add(
                         CONFIDENTIAL_SERVICE.equals(name)
                                 ? new Obligation(ObligationKind.OPERATOR, "")
-                                : new Obligation(ObligationKind.SERVICE, text))));
+                                : new Obligation(
+                                        ObligationKind.SERVICE,
+                                        obstacle.text(),
+                                        obstacle.subject(),
+                                        obstacle.reference()))));
         return open.stream().distinct().toList();
     }
 
@@ -166,7 +180,8 @@ record Closures(OwnAccess access, Proofs proofs, Peers peers) {
             boolean rounds = venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
             micros -= rounds ? micros % currency.minorUnitMicros() : 0;
             if (micros != 0) {
-                open.add(new Obligation(ObligationKind.CASH, amount(micros, currency)));
+                Optional<String> subject = micros < 0 ? Optional.of("debt") : Optional.empty();
+                open.add(new Obligation(ObligationKind.CASH, amount(micros, currency), subject, Optional.empty()));
             }
             if (account.floatingMicros(currency) != 0) {
                 open.add(new Obligation(ObligationKind.UNSETTLED, amount(account.floatingMicros(currency), currency)));

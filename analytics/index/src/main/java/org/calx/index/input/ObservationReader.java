@@ -151,7 +151,7 @@ public final class ObservationReader {
             try {
                 sink.accept(parser.parse(row, cells));
             } catch (RowFault fault) {
-                log.refuse(file, row, fault.faultCause(), fault.getMessage());
+                log.reject(file, fault.at(row));
             }
         }
         rows.leftOut().forEach(left -> log.leaveOut(file, left));

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.calx.index.internal.rows.RejectedRow;
 import org.calx.model.SpreadsheetCell;
 import org.calx.table.LeftOut;
 
@@ -24,6 +25,7 @@ public final class RowLog implements AutoCloseable {
     private final TreeMap<String, Long> counts = new TreeMap<>();
     private final long[] linesAbove;
     private Consumer<String> warnings = _ -> {};
+    private Consumer<RejectedRow> rejections = _ -> {};
 
     /** Is told each row that is refused or adjusted. */
     public interface Teller {
@@ -69,6 +71,17 @@ public final class RowLog implements AutoCloseable {
     public RowLog warningTo(Consumer<String> consumer) {
         warnings = consumer;
         return this;
+    }
+
+    /** Also sends the observations that cannot be read to a consumer. Internal: not a supported API. */
+    public RowLog rejectingTo(Consumer<RejectedRow> consumer) {
+        rejections = consumer;
+        return this;
+    }
+
+    void reject(int file, RejectedRow rejected) {
+        refuse(file, rejected.row(), rejected.cause(), rejected.detail());
+        rejections.accept(rejected);
     }
 
     /** Reports something doubtful about a row, without rejecting or changing it. */

@@ -312,7 +312,7 @@ final class RowParser {
 
     private static String matched(Pattern form, String text, String what) throws RowFault {
         if (!form.matcher(text).matches()) {
-            throw new RowFault(what, "'" + text + "' is not a name of a " + what);
+            throw RowFault.ofCell(what, text, "a name of a " + what);
         }
         return text;
     }
@@ -331,7 +331,7 @@ final class RowParser {
         } catch (NumberFormatException _) {
             // falls through to the same refusal
         }
-        throw new RowFault("gpu count", "'" + count + "' is not a whole number from 1 to " + MAX_GPUS);
+        throw RowFault.ofCell("gpu count", count, "a whole number from 1 to " + MAX_GPUS);
     }
 
     private String currency(PriceUnit per) throws RowFault {
@@ -393,7 +393,7 @@ final class RowParser {
     private static long positiveMicros(String text, String what) throws RowFault {
         OptionalLong micros = DecimalMicros.parse(text);
         if (micros.isEmpty() || micros.getAsLong() <= 0) {
-            throw new RowFault(what, "'" + text + "' is not a decimal above 0");
+            throw RowFault.ofCell(what, text, "a decimal above 0");
         }
         return micros.getAsLong();
     }

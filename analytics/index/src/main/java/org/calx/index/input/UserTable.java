@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
+import org.calx.table.LeftOut;
 
 /** The rows of a user's file, text in any form that {@code docs/reference/input-files.md} names or Parquet, read forwards once. */
 public final class UserTable {
@@ -98,6 +99,11 @@ public final class UserTable {
     /** The lines above the header. */
     public List<String> titles() {
         return rows.titles();
+    }
+
+    /** Returns the lines that have been left out so far. */
+    public List<LeftOut> leftOut() {
+        return rows.leftOut();
     }
 
     /** The cells of the next row, absent ones empty and numbers with a decimal point; null at the end. */

@@ -120,6 +120,8 @@ record LeaseParts(
                 successions.linkAtOnce(kept, sold);
             }
         } else if (rest.isEmpty()) {
+            // Any later hours are a lease of their own, and are not given up.
+            leases.cut(sold, toS);
             leases.end(sold, "resold");
         } else {
             leases.cut(sold, toS);
@@ -129,7 +131,7 @@ record LeaseParts(
             // In this transaction, or a plan would hold the sold GPUs for the seller's later hours.
             successions.review(sold);
         }
-        settlement.releaseSurplus(sold);
+        settlement.releaseSurplus(sold, rest.isEmpty() ? toS : sold.endS);
     }
 
     /** Makes placements of a lease a lease of their own, on the same terms, with the offers of their hours. */

@@ -355,9 +355,10 @@ public final class Leases implements Hours {
         if (lease.committedToS > grid.nowS()) {
             fees.charge(lease);
         }
+        long formerEndS = lease.endS;
         cut(lease, Math.clamp(grid.nowS(), lease.startS, lease.endS));
         stop(lease, LeaseState.ENDED, reason);
-        settlement.releaseSurplus(lease);
+        settlement.releaseSurplus(lease, formerEndS);
     }
 
     /** Moves the end to a later time on the same nodes. The caller sees to its rent. */

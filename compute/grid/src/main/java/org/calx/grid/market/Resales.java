@@ -153,7 +153,7 @@ public final class Resales {
         if (sold.resale.fromS() >= fromS || fromS == grid.nowS()) {
             list(sold, null);
         }
-        settlement.releaseSurplus(sold);
+        settlement.releaseSurplus(sold, bought.endS);
         grid.attach(bought);
     }
 

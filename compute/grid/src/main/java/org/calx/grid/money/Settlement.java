@@ -22,6 +22,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.tax.TaxRate;
 
 /** Pays for usage once its dispute window has passed, and returns what is left of a lease's money. */
@@ -315,11 +316,23 @@ public final class Settlement {
 
     /** Returns the buyer's money that the unpaid time cannot need. Each payee's rounding may carry a micro. */
     public void releaseSurplus(Lease lease) {
+        releaseSurplus(lease, lease.endS);
+    }
+
+    /**
+     * Returns the surplus of a lease that has just been cut, by an entry that names the hours given up. Internal: not a supported API.
+     *
+     * @param givenUpToS the end of those hours, which begin at the lease's new end
+     */
+    public void releaseSurplus(Lease lease, long givenUpToS) {
         long unpaidMicros =
                 lease.valueMicros(lease.settledS, lease.endS) + lease.heldTaxMicros(lease.settledS, lease.endS);
         long surplusMicros = lease.heldMicros - unpaidMicros - (unpaidMicros == 0 ? 0 : lease.paidMicros.size());
         if (surplusMicros > 0) {
-            journal.release(Purpose.RENT, Held.rent(lease), surplusMicros);
+            journal.begin(GridEntryType.RELEASE, Held.rent(lease).pocket().deal())
+                    .during(givenUpToS > lease.endS ? new Period(lease.endS, givenUpToS, 0) : Period.NONE)
+                    .release(Purpose.RENT, Held.rent(lease), surplusMicros)
+                    .post();
         }
     }
 

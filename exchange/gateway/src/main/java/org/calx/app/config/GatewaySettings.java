@@ -135,6 +135,7 @@ public record GatewaySettings(
             "idle",
             "notice",
             "notice-zh",
+            "demo",
             "attributions",
             "terminal",
             "web-sockets",

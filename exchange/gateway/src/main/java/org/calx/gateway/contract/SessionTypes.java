@@ -109,7 +109,10 @@ final class SessionTypes {
             @Field("Only in a demo that shows its market maker.")
             Optional<Boolean> demoMaker,
 
-            @Field("Only in a demo that has the tour.") Optional<Boolean> demoTour) {}
+            @Field("Only in a demo that has the tour.") Optional<Boolean> demoTour,
+
+            @Field("Only in a demo, with or without its controls.")
+            Optional<Boolean> demo) {}
 
     record Halt(
             @Field(value = "When it began.", unit = Units.TIMESTAMP, nullable = true)

@@ -31,6 +31,7 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
             _ -> Json.object().put("name", "Calx");
     private volatile Supplier<Map<String, String>> settings = Map::of;
     private volatile Supplier<Optional<InetSocketAddress>> relay = Optional::empty;
+    private volatile boolean isDemo;
 
     /** @param notes what the venue wants every user to read */
     public OperatorNotes(Supplier<VenueNotes> notes) {
@@ -40,6 +41,15 @@ public final class OperatorNotes implements Supplier<VenueNotes> {
     @Override
     public VenueNotes get() {
         return notes.get();
+    }
+
+    /** Marks the venue as a demo, although this gateway has none of a demo's controls. */
+    public void markAsDemo() {
+        isDemo = true;
+    }
+
+    boolean isDemo() {
+        return isDemo;
     }
 
     /** Notes why a market was halted. @param sinceNs log time of the halt */

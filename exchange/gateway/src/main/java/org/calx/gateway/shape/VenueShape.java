@@ -46,6 +46,9 @@ public final class VenueShape {
         notes.translations().forEach(translations::put);
         ArrayNode attribution = json.putArray("attribution");
         notes.attribution().forEach(attribution::add);
+        if (operators.isDemo() || notes.pace().isPresent() || notes.demoMaker().isPresent()) {
+            json.put("demo", true);
+        }
         notes.pace().ifPresent(pace -> json.set("demo_clock", pace.shape()));
         notes.pace().flatMap(DayPace::tour).ifPresent(_ -> json.put("demo_tour", true));
         notes.demoMaker().ifPresent(_ -> json.put("demo_maker", true));

@@ -12,6 +12,7 @@ import org.calx.model.RejectReason;
 import org.calx.service.Problem;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.closing.ClosingObstacle;
 import org.calx.service.internal.facts.PaymentLinks;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.ClosedAccounts;
@@ -332,17 +333,12 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
 
     /** What keeps an account from closing: cash that is held of it, and payments that have yet to move. */
     public List<String> obligations(Transaction sql, int accountId) {
-        long heldMicros = sql.number(
-                "SELECT SUM(CASE WHEN step = 'PAY' THEN -micros ELSE micros END) FROM calx_payment WHERE account = ? AND state = 'DONE'",
-                accountId);
-        List<String> found = new ArrayList<>();
-        if (heldMicros > 0) {
-            found.add(new Money(heldMicros) + " " + currency + " held");
-        }
-        if (isMoving(sql, accountId)) {
-            found.add("a payment in flight");
-        }
-        return found;
+        return ClosingObstacle.texts(closingObstacles(sql, accountId));
+    }
+
+    /** Returns an account's {@link #obligations} with their codes. Internal: not a supported API. */
+    public List<ClosingObstacle> closingObstacles(Transaction sql, int accountId) {
+        return PaymentObstacles.of(sql, accountId, currency, isMoving(sql, accountId));
     }
 
     /** Whether a customer may name this payee: it exists and is active. The service's view must have the accounts. */

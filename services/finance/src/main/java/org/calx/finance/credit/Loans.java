@@ -299,6 +299,11 @@ public record Loans(Books books) {
         }
     }
 
+    /** Gives the titles of an account that a restore has lost to its successor. Internal: not a supported API. */
+    public void passLostTitles(int lostId, int successorId) {
+        new LostCredit(books).passTitles(lostId, successorId);
+    }
+
     /** Has lost loans and titles rebuilt from the log. Internal: not a supported API. */
     public static void recoverWith(Recovery recovery, BiConsumer<Transaction, Consumer<Books>> within) {
         LostCredit.declare(recovery, within);

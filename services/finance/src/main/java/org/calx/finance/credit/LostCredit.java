@@ -51,6 +51,10 @@ record LostCredit(Books books) {
                 (sql, note) -> within.accept(sql, books -> books.find(Title.class, note.number(1))
                         .ifPresent(title -> new LostCredit(books).reportOwner(title, "the log", note.id(2)))));
         recovery.onDecision(TITLE, (sql, item, decision) -> {
+            int ownerId = item.difference.dataAs(Integer.class);
+            decision.accountId()
+                    .filter(_ -> ownerId != UNKNOWN_OWNER)
+                    .ifPresent(successorId -> recovery.nameSuccessor(sql, ownerId, successorId));
             StringBuilder outcome = new StringBuilder();
             within.accept(sql, books -> outcome.append(new LostCredit(books).decideOwner(item, decision)));
             return Optional.of(outcome.toString());
@@ -148,6 +152,20 @@ record LostCredit(Books books) {
                         agrees ? null : "it belongs to account " + title.accountId)
                 .withData(ownerId);
         new OpenItems(books.sql).report(isKnown ? difference : difference.withUnknownOwner());
+    }
+
+    /** Gives a lost account's titles to its successor. They stay pledged, and their items no longer ask for that owner. */
+    void passTitles(int lostId, int successorId) {
+        for (Title title : books.owned(Title.class, lostId)) {
+            long loanId = title.loanId;
+            new Liens(books).releaseBond(title);
+            title.transfer(successorId, "recovered");
+            title.loanId = loanId;
+            new OpenItems(books.sql)
+                    .find(TITLE, Books.dealOf(title))
+                    .filter(item -> item.difference.dataAs(Integer.class) == lostId)
+                    .ifPresent(_ -> reportOwner(title, "the log", successorId));
+        }
     }
 
     /** Carries out the decision on such an item, and returns its outcome. */

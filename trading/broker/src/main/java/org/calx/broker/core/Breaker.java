@@ -13,8 +13,6 @@ import org.calx.model.Side;
  * route suspect, which stops new children. It locks unless the other venues show the same move in time.
  */
 final class Breaker {
-    /** Starts the reason of a book that is sound but for its price. */
-    static final String FAR_PRICE = "price far from ";
 
     /** Leaves 100 ms of the 300 for the cancels. */
     private static final long CONFIRM_NS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -136,10 +134,11 @@ final class Breaker {
                 listing.reason = "";
             }
         } else if (listing.status == Listing.Status.LOCKED || listing.status == Listing.Status.PROBING) {
-            lock(listing, failed);
+            lock(listing, failed, true);
         } else if (listing.status != Listing.Status.SUSPECT) {
             listing.status = Listing.Status.SUSPECT;
             listing.reason = failed;
+            listing.isPriceInDoubt = true;
             listing.statusNs = state.nowNs;
             state.wakeAt(state.nowNs + CONFIRM_NS);
         }
@@ -171,7 +170,7 @@ final class Breaker {
         if (deviates(listing, mark > 0 ? mark : listing.venueMarkMicros)) {
             failed.add("the mark");
         }
-        return failed.size() < 2 ? "" : FAR_PRICE + String.join(" and ", failed);
+        return failed.size() < 2 ? "" : "price far from " + String.join(" and ", failed);
     }
 
     private boolean deviates(Listing listing, long referenceMicros) {
@@ -188,7 +187,7 @@ final class Breaker {
             judge(listing);
         }
         if (listing.status == Listing.Status.SUSPECT && state.nowNs - listing.statusNs >= CONFIRM_NS) {
-            lock(listing, listing.reason);
+            lock(listing, listing.reason, true);
         } else if (listing.status == Listing.Status.SUSPECT) {
             state.wakeAt(listing.statusNs + CONFIRM_NS);
         } else if (listing.status != Listing.Status.NO_BOOK
@@ -198,9 +197,14 @@ final class Breaker {
     }
 
     void lock(Listing listing, String reason) {
+        lock(listing, reason, false);
+    }
+
+    private void lock(Listing listing, String reason, boolean isPriceInDoubt) {
         boolean wasLocked = listing.status == Listing.Status.LOCKED;
         listing.status = Listing.Status.LOCKED;
         listing.reason = reason;
+        listing.isPriceInDoubt = isPriceInDoubt;
         listing.statusNs = state.nowNs;
         if (!wasLocked) {
             children.cancelAll(listing.live);

@@ -52,6 +52,8 @@ final class Listing {
     long makerFeeMicros;
     Status status = Status.NO_BOOK;
     String reason = "";
+    /** Whether a suspect or locked book is sound but for its price. */
+    boolean isPriceInDoubt;
     /** When it became suspect, or last misbehaved while locked. */
     long statusNs;
 
@@ -95,7 +97,7 @@ final class Listing {
     /** Whether only its price is in doubt, which at a followed venue or the only one may be a thin month's real price. */
     boolean takesOnlyExits() {
         return (status == Status.SUSPECT || status == Status.LOCKED)
-                && reason.startsWith(Breaker.FAR_PRICE)
+                && isPriceInDoubt
                 && !flooded
                 && (route.follows || market.listings.size() == 1);
     }

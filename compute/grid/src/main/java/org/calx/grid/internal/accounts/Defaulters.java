@@ -23,12 +23,13 @@ public final class Defaulters {
     /** A defaulter keeps a prepaid lease that ends within this time. A longer one would keep cash from its creditors. */
     private static final long KEPT_LEASE_S = Duration.ofDays(7).toSeconds();
 
+    public final AccountReports accountReports;
+
     private final Grid grid;
     private final Escrow escrow;
     private final Leases leases;
     private final Fleets fleets;
     private final FirmContracts contracts;
-    private final AccountReports accountReports;
     private final Set<Integer> accountIds = new TreeSet<>();
 
     /** Follows the declared defaults of this grid, including those that its store has. */

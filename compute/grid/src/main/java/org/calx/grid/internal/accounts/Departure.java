@@ -16,6 +16,7 @@ import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.service.Erasure;
+import org.calx.service.internal.closing.ClosingObstacle;
 
 /** What keeps a buyer or provider from leaving, and what is erased after they have. Both run in a transaction. */
 public record Departure(
@@ -27,45 +28,48 @@ public record Departure(
         Workloads workloads) {
 
     /** Describes each thing that keeps an account from closing. */
-    public List<String> obligations(int accountId) {
-        List<String> found = new ArrayList<>();
+    public List<ClosingObstacle> obligations(int accountId) {
+        List<ClosingObstacle> found = new ArrayList<>();
         leases.open().stream()
                 .filter(lease -> lease.accountId == accountId
                         || lease.holder() == accountId
                         || lease.resellers.stream().anyMatch(reseller -> reseller.accountId == accountId)
                         || lease.placements.stream().anyMatch(placement -> placement.payee == accountId)
                         || lease.counterparty() == accountId)
-                .forEach(lease -> found.add("lease " + lease.id));
+                .forEach(lease -> found.add(ClosingObstacle.of("lease", lease.id, "lease " + lease.id)));
         clusters.open().stream()
                 .filter(cluster -> cluster.accountId == accountId)
-                .forEach(cluster -> found.add("cluster " + cluster.id));
+                .forEach(cluster -> found.add(ClosingObstacle.of("cluster", cluster.id, "cluster " + cluster.id)));
         workloads.instances().open().stream()
                 .filter(instance -> instance.accountId == accountId && (instance.isKept() || instance.isSaved()))
-                .forEach(instance -> found.add("the instance whose disk is lease " + instance.diskLeaseId));
+                .forEach(instance -> found.add(ClosingObstacle.of(
+                        "instance", instance.id, "the instance whose disk is lease " + instance.diskLeaseId)));
         workloads.deployments().open().stream()
                 .filter(service -> service.accountId == accountId)
-                .forEach(service -> found.add("served model " + service.name));
+                .forEach(service ->
+                        found.add(ClosingObstacle.of("served_model", service.name, "served model " + service.name)));
         forwardDeals.contracts().open().stream()
                 .filter(contract -> contract.buyer.involves(accountId) || contract.provider.involves(accountId))
-                .forEach(contract -> found.add("contract " + contract.id));
+                .forEach(contract -> found.add(ClosingObstacle.of("contract", contract.id, "contract " + contract.id)));
         Account account = customers.accounts().get(accountId);
         if (account != null) {
-            account.orders.forEach(order -> found.add("lease order " + order.id));
+            account.orders.forEach(
+                    order -> found.add(ClosingObstacle.of("lease_order", order.id, "lease order " + order.id)));
         }
         workloads.jobs().open().stream()
                 .filter(job -> job.accountId == accountId && job.isWaiting())
-                .forEach(job -> found.add("job " + job.id));
+                .forEach(job -> found.add(ClosingObstacle.of("job", job.id, "job " + job.id)));
         forwardDeals.quotes().open().stream()
                 .filter(quote -> quote.accountId == accountId)
-                .forEach(quote -> found.add("basis quote " + quote.id));
+                .forEach(quote -> found.add(ClosingObstacle.of("basis_quote", quote.id, "basis quote " + quote.id)));
         if (account != null && account.bondMicros + account.bondPendingMicros > 0) {
-            found.add("a bond");
+            found.add(ClosingObstacle.of("bond", accountId, "a bond"));
         }
         if (account != null && account.owedMicros > 0) {
-            found.add("refunds to pay");
+            found.add(ClosingObstacle.of("refunds", accountId, "refunds to pay"));
         }
         if (account != null && account.outageDueMicros > 0) {
-            found.add("a payment in flight");
+            found.add(ClosingObstacle.of("a payment in flight"));
         }
         return found;
     }

@@ -26,6 +26,7 @@ import org.calx.grid.internal.state.Owners;
 import org.calx.grid.state.Amounts;
 import org.calx.service.Requests;
 import org.calx.service.Secrets;
+import org.calx.service.internal.closing.ClosingObstacle;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
 
@@ -333,20 +334,25 @@ public final class Cards {
     }
 
     /** What keeps an account from closing. Credit does not while the venue takes cards, since closing returns it. */
-    public List<String> obligations(int accountId) {
+    public List<ClosingObstacle> obligations(int accountId) {
         List<CardPayment> payments = paymentsOf(accountId);
-        List<String> found = new ArrayList<>();
+        List<ClosingObstacle> found = new ArrayList<>();
         long refundableMicros = refundableMicros(accountId, payments);
         boolean isOpen = !host.runtime().makers().people().isClosed(accountId);
         if (isOpen && settings.isEmpty() && refundableMicros > 0) {
-            found.add("card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded");
+            found.add(ClosingObstacle.of(
+                    "card_credit",
+                    Amounts.decimal(refundableMicros),
+                    "card credit of " + Amounts.decimal(refundableMicros) + ", which must be refunded"));
         }
         if (credit.freeMicros(accountId) <= -unit.stepMicros()) {
-            found.add("a card debt of " + Amounts.decimal(-credit.freeMicros(accountId)));
+            found.add(ClosingObstacle.of(
+                    "card_debt", accountId, "a card debt of " + Amounts.decimal(-credit.freeMicros(accountId))));
         }
         payments.stream()
                 .filter(payment -> payment.isUnfinished() || payment.hasUnsentRefund() || payment.hasOpenDispute)
-                .forEach(payment -> found.add("card payment " + payment.id));
+                .forEach(payment ->
+                        found.add(ClosingObstacle.of("card_payment", payment.id, "card payment " + payment.id)));
         return found;
     }
 

@@ -78,7 +78,7 @@ public final class GridMethods {
                         service.instances,
                         service.jobFiles.files(),
                         service.unclaimedDesk)
-                .declare(api);
+                .declare(api, service.dealHolds);
         new LeaseSync(service, methods).declare(api);
         new TitleSync(grid, grid.clock, grid.bookings, grid.nodes).declare(api);
         SealedSecrets.declare(grid, grid.runtime, grid.accounts, grid.allWorkloads, api, service.tasks.secrets());

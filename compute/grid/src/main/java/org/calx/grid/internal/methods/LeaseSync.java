@@ -62,15 +62,7 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
         TitleSecurity titles = new TitleSecurity(grid, grid.runtime, grid.contracts);
         RentSecurity rents =
                 new RentSecurity(grid, grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
-        AccountReports reports = new AccountReports(
-                grid,
-                grid.clock,
-                grid.customers,
-                grid.accounts,
-                grid.nodes,
-                grid.contracts,
-                grid.contractValues,
-                service.escrow);
+        AccountReports reports = service.defaulters.accountReports;
         SharedFacts.CONTRACT_DEPOSIT.serve(
                 api,
                 query -> grid.transact(() -> new SharedFacts.ContractDeposit(deposits.percent(query.accountId()))));

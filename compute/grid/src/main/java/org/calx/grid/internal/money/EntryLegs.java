@@ -159,7 +159,9 @@ final class EntryLegs {
     }
 
     private PaymentPurpose purposeOf(Posting.Transfer line) {
-        return PaymentCause.describe(shownAs(line), posting.deal(), posting.period);
+        // Returned cash pays for no time.
+        Period paid = posting.type == GridEntryType.RELEASE ? Period.NONE : posting.period;
+        return PaymentCause.describe(shownAs(line), posting.deal(), paid);
     }
 
     private static Purpose shownAs(Posting.Transfer line) {

@@ -29,7 +29,7 @@ public enum GridEntryType {
     CONTRACT_HOLD,
     /** The entry's deal gets held cash from the bid, contract, lease or offer that it comes from. */
     FUNDING,
-    /** Held cash that the deal no longer needs returns to its owner. */
+    /** Held cash that the deal no longer needs returns to its owner. If a lease has ended early, the period is the time that it gave up. */
     RELEASE,
     /** A lease's delivered time is sold: the buyer pays {@code usage}, and a seller whose hours cost more pays {@code cover}. */
     USAGE,

@@ -2,6 +2,7 @@ package org.calx.grid.internal.recovery;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -14,6 +15,7 @@ import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.LostRentSales;
 import org.calx.grid.internal.money.DealHolds;
 import org.calx.grid.internal.money.GridDeals;
+import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Volumes;
 import org.calx.grid.market.Leases;
@@ -29,6 +31,7 @@ import org.calx.service.internal.journal.SelfAudit;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.Difference;
+import org.calx.service.internal.recovery.EntryNote;
 import org.calx.service.internal.recovery.LostMove;
 import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItem;
@@ -54,8 +57,9 @@ public final class GridRecovery implements DealHooks {
     /** An instance may be recorded as running for this long after a loss, before its agent has been heard. */
     private static final long SHOWN_SLACK_S = 3_600;
 
-    /** The fee and the refund of one release reach the log within this time. */
-    private static final long PAYMENT_LAG_S = 60;
+    /** The types of entry whose period is the time that a lease has given up. */
+    private static final Set<String> ENDING_TYPES =
+            Set.of(GridEntryType.RELEASE.word(), GridEntryType.RELEASE_FEE.word());
 
     private final Grid grid;
     private final Leases leases;
@@ -90,19 +94,12 @@ public final class GridRecovery implements DealHooks {
     }
 
     /** Registers the kinds of open items, their remedies and their methods. */
-    public void declare(ServiceApi api) {
+    public void declare(ServiceApi api, DealHolds dealHolds) {
         Recovery recovery = grid.runtime.recovery();
         recovery.offer(api);
         recovery.useDeals(this);
         settlement.journal.outageHours().declare();
-        SelfAudit.declare(
-                grid.runtime,
-                api,
-                new GridAudit(
-                        new DealHolds(
-                                grid, grid.settings, grid.accounts, grid.leases, grid.forwardDeals, grid.cardCredit),
-                        grid.tables,
-                        grid.cardCredit));
+        SelfAudit.declare(grid.runtime, api, new GridAudit(dealHolds, grid.tables, grid.cardCredit));
         recovery.useTransactions(work -> grid.transact(() -> {
             work.accept(grid.sql());
             return null;
@@ -119,8 +116,9 @@ public final class GridRecovery implements DealHooks {
                 .find(item.difference.dataAs(Long.class))
                 .filter(GridRecovery::lacksDisk)
                 .ifPresent(instances::giveUpDisk));
-        onBooking(MISSING_VOLUME, item -> volumes()
-                .empty(item.difference.accounts().getFirst(), item.difference.dataAs(String.class)));
+        onBooking(
+                MISSING_VOLUME,
+                item -> volumes.empty(item.difference.accounts().getFirst(), item.difference.dataAs(String.class)));
         recovery.onLostNote(TailNotes.JOB, (sql, note) -> new OpenItems(sql)
                 .report(Difference.of(
                                 "submission",
@@ -168,9 +166,8 @@ public final class GridRecovery implements DealHooks {
             return;
         }
         try {
-            grid.accounts
-                    .open()
-                    .forEach(account -> volumes().missing(account.accountId).forEach(volume -> new OpenItems(sql)
+            grid.accounts.open().forEach(account -> volumes.missing(account.accountId)
+                    .forEach(volume -> new OpenItems(sql)
                             .reportOnce(Difference.of(
                                             MISSING_VOLUME,
                                             "the volume of job " + volume.jobId(),
@@ -185,13 +182,14 @@ public final class GridRecovery implements DealHooks {
         }
     }
 
-    private Volumes volumes() {
-        return volumes;
-    }
-
     @Override
     public Currency currency(String purpose, long units) {
         return grid.settings.currency();
+    }
+
+    @Override
+    public boolean takesSuccessor(String key) {
+        return true;
     }
 
     @Override
@@ -249,7 +247,7 @@ public final class GridRecovery implements DealHooks {
                         && name(sql, key, List.of(lost.terms.buyer())).equals("lease " + lost.id));
     }
 
-    /** Metering repeats the rent. A lease whose remaining rent has gone back was released, and must not be charged on. */
+    /** Metering repeats the rent. A lease that was released must not be charged on. */
     @Override
     public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
         openDeals(key)
@@ -257,46 +255,38 @@ public final class GridRecovery implements DealHooks {
                 .map(Lease.class::cast)
                 .findFirst()
                 .filter(lease -> lease.isLive() && lease.jobs.isEmpty() && lease.origin == Lease.Origin.RENT)
-                .filter(lease -> wasReleased(
-                        lease,
-                        moves.stream()
-                                .filter(move -> move.cash().accountId() == lease.accountId)
-                                .toList()))
+                .filter(lease -> key.equals(DealHooks.ofReference(lease.id))
+                        ? lacksComingRent(lease, moves)
+                        : wasReleased(lease, moves))
                 .ifPresent(lease -> leases.end(lease, "it was released before the venue lost data"));
         return lostLease(sql, key).map(lost -> lostRent.book(lost, moves)).orElse(List.of());
     }
 
-    /** A charge also returns cash, such as tax that was held and is not due. Only a release takes the rent of all coming hours. */
-    private boolean wasReleased(Lease lease, List<LostMove> buyersMoves) {
-        long heldMicros = lease.heldMicros - outflowMicros(buyersMoves.stream());
-        long nowS = Math.clamp(grid.nowS(), lease.settledS, lease.endS);
-        if (heldMicros < 0 || heldMicros > lease.valueMicros(lease.settledS, nowS) + lease.paidMicros.size()) {
-            return false;
+    /** Returns whether lost entries have given up all of a lease's coming hours. */
+    private boolean wasReleased(Lease lease, List<LostMove> moves) {
+        long endS = lease.endS;
+        for (EntryNote entry :
+                moves.stream().flatMap(move -> move.entry().stream()).toList()) {
+            if (ENDING_TYPES.contains(entry.type()) && entry.toS() >= endS) {
+                endS = Math.min(endS, entry.fromS());
+            }
         }
-        boolean lacksComingRent = heldMicros < lease.valueMicros(nowS, lease.endS);
-        return buyersMoves.stream()
-                .filter(move -> move.cash().isRelease())
-                .anyMatch(release -> lacksComingRent || takesRemainingRent(lease, timeS(release), buyersMoves));
+        return endS < lease.endS && endS <= Math.max(grid.nowS(), lease.startS);
     }
 
-    private boolean takesRemainingRent(Lease lease, long atS, List<LostMove> buyersMoves) {
-        long takenMicros = outflowMicros(buyersMoves.stream()
-                .filter(move -> !move.cash().isHold() && Math.abs(timeS(move) - atS) <= PAYMENT_LAG_S));
-        return takenMicros
-                >= lease.valueMicros(Math.clamp(atS + PAYMENT_LAG_S, lease.settledS, lease.endS), lease.endS);
-    }
-
-    private static long outflowMicros(Stream<LostMove> moves) {
-        return moves.map(LostMove::cash)
-                .mapToLong(cash -> cash.isHold() ? -cash.micros() : cash.micros())
-                .sum();
-    }
-
-    private long timeS(LostMove move) {
-        return TimeUnit.NANOSECONDS.toSeconds(
-                grid.clock.followsVenueClock()
-                        ? grid.runtime.venue().venue().venueTimeNs(move.timeNs())
-                        : move.timeNs());
+    /** The log of an earlier release names no entries. There a release shows only if the remaining cash cannot pay the coming hours. */
+    private boolean lacksComingRent(Lease lease, List<LostMove> moves) {
+        long heldMicros = lease.heldMicros
+                + moves.stream()
+                        .map(LostMove::cash)
+                        .filter(cash -> cash.accountId() == lease.accountId)
+                        .mapToLong(cash -> cash.isHold() ? cash.micros() : -cash.micros())
+                        .sum();
+        long nowS = Math.clamp(grid.nowS(), lease.settledS, lease.endS);
+        return moves.stream().anyMatch(move -> move.cash().isRelease())
+                && heldMicros >= 0
+                && heldMicros <= lease.valueMicros(lease.settledS, nowS) + lease.paidMicros.size()
+                && heldMicros < lease.valueMicros(nowS, lease.endS);
     }
 
     @Override

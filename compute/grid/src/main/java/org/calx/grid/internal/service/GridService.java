@@ -78,13 +78,15 @@ import org.calx.service.Problem;
 import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.closing.ClosingObstacle;
 import org.calx.service.internal.facts.AccountFacts;
 import org.calx.service.internal.facts.MoneyFacts;
 import org.calx.service.internal.history.NettedService;
 import org.calx.service.store.Transaction;
 
 /** Puts the parts of the service together, and passes the runtime's callbacks to them. */
-public final class GridService implements AccountFacts.DefersGains, MoneyFacts.HasMoney, NettedService, AutoCloseable {
+public final class GridService
+        implements ClosingObstacle.Source, AccountFacts.DefersGains, MoneyFacts.HasMoney, NettedService, AutoCloseable {
 
     public final Grid grid;
     public final Escrow escrow;
@@ -129,13 +131,13 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
     public final InstanceWatch instanceWatch;
     public CardDesk cardDesk;
     public UnclaimedDesk unclaimedDesk;
-    final Defaulters defaulters;
+    public final Defaulters defaulters;
     final Lifecycle lifecycle;
     final Forwards forwards;
     private final Departure departure;
     private final MonthUsage monthUsage;
     private final Overview overview;
-    private final DealHolds dealHolds;
+    public final DealHolds dealHolds;
     private final LeaseViews leaseViews;
 
     private final GridSchedule schedule = new GridSchedule(this);
@@ -211,9 +213,14 @@ public final class GridService implements AccountFacts.DefersGains, MoneyFacts.H
 
     @Override
     public List<String> obligations(int accountId) {
+        return ClosingObstacle.texts(closingObstacles(accountId));
+    }
+
+    @Override
+    public List<ClosingObstacle> closingObstacles(int accountId) {
         return grid.transact(() -> Stream.of(
                         departure.obligations(accountId),
-                        escrow.payments().obligations(grid.sql(), accountId),
+                        escrow.payments().closingObstacles(grid.sql(), accountId),
                         cardDesk.cards().obligations(accountId))
                 .flatMap(List::stream)
                 .toList());

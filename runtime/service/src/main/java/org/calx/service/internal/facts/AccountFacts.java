@@ -14,6 +14,7 @@ import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.Notices;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.closing.ClosingObstacle;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Field;
 import org.calx.service.method.MethodSpec;
@@ -134,22 +135,22 @@ public record AccountFacts(String owner) {
     }
 
     /** What keeps an account open at the owner. Every service answers it. */
-    public Fact<OfAccount, List<String>> obligations() {
+    public Fact<OfAccount, List<ClosingObstacle>> obligations() {
         String name = owner + "_obligations";
         return new Fact<>(
                 owner,
                 name,
                 Set.of(IDENTITY),
                 Fact.SECTION + "." + name,
-                Fact.query(owner, "calx_obligations")
+                Fact.query(owner, "calx_closing_obstacles")
                         .params(OfAccount.class)
-                        .returnsList(String.class)
+                        .returnsList(ClosingObstacle.class)
                         .example(ACCOUNT, List.of()),
-                ApiJson.MAPPER.getTypeFactory().constructCollectionType(List.class, String.class));
+                ApiJson.MAPPER.getTypeFactory().constructCollectionType(List.class, ClosingObstacle.class));
     }
 
     /** The obligations at each service on the class path but their reader, by the owner's name. */
-    public static List<Fact<OfAccount, List<String>>> allObligations() {
+    public static List<Fact<OfAccount, List<ClosingObstacle>>> allObligations() {
         return declared().keySet().stream()
                 .filter(name -> !IDENTITY.equals(name))
                 .sorted()

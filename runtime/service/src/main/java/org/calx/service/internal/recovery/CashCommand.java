@@ -70,6 +70,15 @@ public record CashCommand(int accountId, int toAccountId, Currency currency, lon
         return toAccountId == accountId;
     }
 
+    CashCommand replacingAccount(int oldId, int newId) {
+        return new CashCommand(
+                accountId == oldId ? newId : accountId,
+                toAccountId == oldId ? newId : toAccountId,
+                currency,
+                micros,
+                reference);
+    }
+
     CashCommand withMicros(long other) {
         return new CashCommand(accountId, toAccountId, currency, other, reference);
     }

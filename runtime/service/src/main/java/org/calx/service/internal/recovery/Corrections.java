@@ -113,11 +113,7 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     private void book(OpenItem item, BookingOrder order) {
         Optional<LostMove> unlogged = unlogged(item);
         if (unlogged.isPresent()) {
-            send(
-                    item,
-                    new Sent(unlogged.get().cash(), true),
-                    unlogged.get().purpose(),
-                    unlogged.get().units());
+            send(item, unlogged.get(), true);
             return;
         }
         List<LostMove> moves = item.moves.stream()
@@ -223,23 +219,21 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
 
     private void correct(OpenItem item, CashCommand cash) {
         long reference = hooks.notesPayments() ? 0 : DealHooks.number(item.key());
-        send(
-                item,
-                new Sent(
-                        new CashCommand(
-                                cash.accountId(), cash.toAccountId(), cash.currency(), cash.micros(), reference),
-                        false),
-                PURPOSE,
-                0);
+        CashCommand referenced =
+                new CashCommand(cash.accountId(), cash.toAccountId(), cash.currency(), cash.micros(), reference);
+        send(item, new LostMove(referenced, Witness.LOG, 0, PURPOSE, 0), false);
     }
 
-    private void send(OpenItem item, Sent sent, String purpose, long units) {
+    /** A repeated movement keeps its entry, in case the store loses it again. */
+    private void send(OpenItem item, LostMove move, boolean repeats) {
+        Sent sent = new Sent(move.cash(), repeats);
         if (hooks.notesPayments() || hooks.sharesReferences()) {
             String key = OtherPayees.loggedKey(item);
             EntryNote.Run run = hooks.notesPayments()
-                    ? EntryNote.Run.ofPayment(sent.cash.reference(), key, units, purpose)
+                    ? EntryNote.Run.ofPayment(sent.cash.reference(), key, move.units(), move.purpose())
                     : EntryNote.Run.ofDeal(sent.cash.reference(), sent.cash.accountId(), key);
-            new EntryNote(key, "recovery", 0, 0)
+            move.entry()
+                    .orElse(new EntryNote(key, "recovery", 0, 0))
                     .texts(List.of(run))
                     .forEach(text -> Recovery.note(host, sql, EntryNote.KIND, text));
         }
@@ -277,9 +271,7 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
         if (move.witness() == Witness.STORE) {
             item.moves.remove(move);
         } else {
-            item.moves.set(
-                    item.moves.indexOf(move),
-                    new LostMove(move.cash(), Witness.LOG, move.timeNs(), move.purpose(), move.units()));
+            item.moves.set(item.moves.indexOf(move), move.with(move.cash(), Witness.LOG));
         }
         return PaymentItems.purposeOf(move);
     }

@@ -94,6 +94,14 @@ public interface DealHooks {
         return List.of();
     }
 
+    /** Returns whether a new account can replace one that a restore has lost in this deal. The service's view must then have the accounts. */
+    default boolean takesSuccessor(String key) {
+        return false;
+    }
+
+    /** Gives what the service has rebuilt for an account that a restore has lost to its customer's new account. It must not throw. */
+    default void replaceAccount(Transaction sql, int lostId, int successorId) {}
+
     /** The keys of the deals whose money a call would change. */
     default List<String> changedBy(String method, JsonNode params) {
         return List.of();

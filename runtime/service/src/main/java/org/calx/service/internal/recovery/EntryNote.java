@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +52,14 @@ public record EntryNote(String deal, String type, long fromS, long toS) {
         private Run covering(long first, int references) {
             return new Run(first, references, accountId, deal, units, purpose);
         }
+    }
+
+    /** Returns the entry that a note names; empty for a note of another kind. */
+    static Optional<EntryNote> of(LostNote note) {
+        return KIND.equals(note.word(0))
+                ? Optional.of(
+                        new EntryNote(note.word(1) + " " + note.word(2), note.word(3), note.number(4), note.number(5)))
+                : Optional.empty();
     }
 
     /** Returns the runs that a note names; none for a note of another kind. */

@@ -105,6 +105,21 @@ record ItemDesk(Recovery recovery) {
             return item;
         }
         check(item, request, isRepeat);
+        if (!isRepeat && request.accountId().isPresent() && Recovery.PAYMENTS.equals(item.difference.kind())) {
+            recovery.nameSuccessor(
+                    sql,
+                    item.difference.dataAs(Integer.class),
+                    request.accountId().get());
+            item = OpenItems.TABLE.find(sql, item.id).orElseThrow();
+            if (item.difference.needsAccount()) {
+                // The deal has a further lost account.
+                return item;
+            }
+        }
+        return carryOut(sql, operator, item, request, isRepeat);
+    }
+
+    private OpenItem carryOut(Transaction sql, String operator, OpenItem item, DecideItem request, boolean isRepeat) {
         item.decision = request;
         item.decidedBy =
                 operator + request.reason().map(reason -> ": " + reason).orElse("");
@@ -142,7 +157,7 @@ record ItemDesk(Recovery recovery) {
                     "decision", "comes too late: " + difference.deal() + " is being booked, and can only be dismissed");
         }
         boolean needsAccount = difference.needsAccount() && decision == ItemDecision.BOOK;
-        if (needsAccount != request.accountId().isPresent()) {
+        if (!isRepeat && needsAccount != request.accountId().isPresent()) {
             throw ApiException.invalid(
                     "account_id",
                     needsAccount

@@ -1,5 +1,6 @@
 package org.calx.service.internal.recovery;
 
+import java.util.Optional;
 import org.calx.service.method.ApiJson;
 
 /**
@@ -8,9 +9,16 @@ import org.calx.service.method.ApiJson;
  * @param timeNs log time
  * @param purpose that of the payment's subject; empty if the log does not name it
  * @param units those of that subject
+ * @param entry the journal entry that caused it; empty if the log does not name one, as that of an earlier release
  */
-public record LostMove(CashCommand cash, Witness witness, long timeNs, String purpose, long units) {
+public record LostMove(
+        CashCommand cash, Witness witness, long timeNs, String purpose, long units, Optional<EntryNote> entry) {
     static final String NOTE = "move";
+
+    /** Creates one without an entry. */
+    public LostMove(CashCommand cash, Witness witness, long timeNs, String purpose, long units) {
+        this(cash, witness, timeNs, purpose, units, Optional.empty());
+    }
 
     /** Who remembers it. */
     public enum Witness {
@@ -32,6 +40,10 @@ public record LostMove(CashCommand cash, Witness witness, long timeNs, String pu
      */
     public static LostNote note(long timeNs, Witness witness, CashCommand cash, CashEvents.Place events) {
         return LostNote.of(timeNs, NOTE, ApiJson.MAPPER.writeValueAsString(new Noted(witness, cash, events)));
+    }
+
+    LostMove with(CashCommand otherCash, Witness otherWitness) {
+        return new LostMove(otherCash, otherWitness, timeNs, purpose, units, entry);
     }
 
     record Noted(Witness witness, CashCommand cash, CashEvents.Place events) {}

@@ -79,7 +79,8 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                 noted.witness(),
                 named.timeNs(),
                 named.run().map(EntryNote.Run::purpose).orElse(""),
-                named.run().map(EntryNote.Run::units).orElse(0L));
+                named.run().map(EntryNote.Run::units).orElse(0L),
+                named.entry());
         if (move.witness() == Witness.LOG) {
             new DealBalances(sql, key).add(cash);
             host.link(sql, noted.events(), purposeOf(move), hooks.name(sql, key, accounts(List.of(cash))));
@@ -94,7 +95,7 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
     }
 
     /** A second loss opens a decided item again. */
-    private void open(Transaction sql, String key, List<LostMove> added) {
+    void open(Transaction sql, String key, List<LostMove> added) {
         OpenItems items = new OpenItems(sql);
         List<LostMove> moves = new ArrayList<>();
         items.find(Recovery.PAYMENTS, key).ifPresent(known -> moves.addAll(known.moves));
@@ -115,13 +116,19 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                         : ", and held cash that is not owed goes back");
         String reverse =
                 isArchived ? "the deal stays as it was restored" : "the cash goes back to where the store has it";
-        OpenItem item = items.report(Difference.of(
+        Optional<Integer> lostId =
+                new Successors(host, hooks, sql).lostAccount(key, moves).filter(_ -> obstacle.isEmpty());
+        Optional<String> remark =
+                obstacle.or(() -> lostId.map(id -> "account " + id + " is lost, so name its customer's new account"));
+        Difference difference = Difference.of(
                         Recovery.PAYMENTS,
                         hooks.name(sql, key, accounts(cash)),
-                        text + obstacle.map(reason -> "; " + reason).orElse(""),
+                        text + remark.map(reason -> "; " + reason).orElse(""),
                         accounts(cash).toArray(Integer[]::new))
                 .withKey(key)
-                .withRemedies(obstacle.isPresent() ? null : book, isStored ? null : reverse));
+                .withRemedies(obstacle.isPresent() ? null : book, isStored ? null : reverse);
+        OpenItem item =
+                items.report(lostId.isPresent() ? difference.withUnknownOwner().withData(lostId.get()) : difference);
         item.moves = moves;
         item.keepsRunning = moves.isEmpty() && hooks.isShared(key);
         item.decision = null;

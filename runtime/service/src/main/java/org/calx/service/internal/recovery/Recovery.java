@@ -85,6 +85,8 @@ public final class Recovery {
         this.host = host;
         transactions = host::transact;
         noteHandlers.put(TailNotes.UNKNOWN, TailNotes::reportUnknown);
+        noteHandlers.put(
+                Successors.NOTE, (sql, note) -> new Successors(host, hooks, sql).replace(note.id(1), note.id(2)));
         // The payment's next attempt carries out the decision.
         ClosedAccounts.KINDS.forEach(kind -> remedies.put(kind, (_, _, _) -> {
             isNeeded = true;
@@ -162,6 +164,11 @@ public final class Recovery {
     public void alignHold(Transaction sql, OpenItem booked, Map<Currency, Long> surplusMicros) {
         isNeeded = true;
         new Corrections(host, hooks, sql).alignHold(booked, surplusMicros);
+    }
+
+    /** Puts the account that an operator has named in the place of one that a restore has lost, in all of the service's deals. */
+    public void nameSuccessor(Transaction sql, int lostId, int successorId) {
+        new Successors(host, hooks, sql).name(lostId, successorId);
     }
 
     /** Sets the remedy of a kind. Without one, a decision only closes the item. */

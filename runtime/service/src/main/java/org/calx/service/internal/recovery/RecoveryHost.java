@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
+import org.calx.model.AccountStatus;
 import org.calx.service.store.Transaction;
 
 /** What {@link Recovery} needs of a service's runtime. */
@@ -16,6 +17,9 @@ public interface RecoveryHost {
 
     /** Whether the venue's protocol has notes. */
     boolean hasNotes();
+
+    /** Returns an account's status; empty if the exchange does not know it. */
+    Optional<AccountStatus> statusOf(int accountId);
 
     /** Runs work in one transaction. */
     void transact(Consumer<Transaction> work);

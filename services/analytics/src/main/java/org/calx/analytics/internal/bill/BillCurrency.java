@@ -10,7 +10,7 @@ import org.calx.table.internal.Underlying;
 
 /** Finds a charge's currency: in its row, else in the header or above it, else in the file's other rows. */
 final class BillCurrency {
-    static final String ASSUMED = "The file has no currency code";
+
     private static final Pattern TITLE =
             Pattern.compile("(?iu)(?:currency(?: code)?|währung|devise|moneda|币种|货币|通貨|单位)[\\h:：]+(\\p{L}+)");
 
@@ -61,6 +61,11 @@ final class BillCurrency {
                     "has charges in " + String.join(" and ", inRows) + ", and one without a currency; fill it in");
         }
         return inRows.iterator().next();
+    }
+
+    /** Returns the note of a file that states no currency. */
+    static String assumption(String code) {
+        return "The file has no currency code, so " + code + " is assumed.";
     }
 
     boolean isAssumed() {

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.calx.analytics.internal.bill.BillDays.Written;
 import org.calx.analytics.internal.bill.BillFormat.Role;
 import org.calx.analytics.internal.bill.BillSums.Line;
@@ -29,6 +28,7 @@ public final class BillReader {
     private static final int MAX_GROUPS = 200_000;
     private static final int MAX_NOTES = 20;
 
+    private final Path file;
     private final UserTable table;
     private final BillRow row;
     private final GpuNames names = new GpuNames();
@@ -47,7 +47,8 @@ public final class BillReader {
     private boolean hasCommitmentCredit;
     private boolean hasCommitmentFee;
 
-    private BillReader(UserTable table) {
+    private BillReader(Path file, UserTable table) {
+        this.file = file;
         this.table = table;
         row = new BillRow(table);
         currencies = new BillCurrency(table, row.places(Role.COST)[0]);
@@ -61,19 +62,7 @@ public final class BillReader {
      * @throws org.calx.index.input.InputException with the file, row and cause
      */
     public static CloudBill read(Path file) {
-        List<String> notices = new ArrayList<>();
-        CloudBill bill =
-                UserTable.readColumns(file, BillFormat::isNeeded, notices::add, table -> new BillReader(table).read());
-        return new CloudBill(
-                bill.firstDay(),
-                bill.lastDay(),
-                bill.usage(),
-                Stream.concat(
-                                bill.notes().stream(),
-                                notices.stream().filter(notice -> !notice.endsWith("above the header")))
-                        .toList(),
-                bill.fingerprints(),
-                bill.exports());
+        return UserTable.readColumns(file, BillFormat::isNeeded, _ -> {}, table -> new BillReader(file, table).read());
     }
 
     /**
@@ -303,8 +292,9 @@ public final class BillReader {
                     "The file has a commitment's discount but not its fee, so the price is too low and its hours are hedged. Export the whole billing account.");
         }
         if (currencies.isAssumed() && sums.size() + leftOut.size() > 0) {
-            notes.add(BillCurrency.ASSUMED + ", so " + currencies.orDefault("") + " is assumed.");
+            notes.add(BillCurrency.assumption(currencies.orDefault("")));
         }
+        table.leftOut().stream().filter(line -> !line.isTitle()).forEach(line -> notes.add(file + ": " + line));
         return notes;
     }
 }

@@ -135,13 +135,14 @@ public record CloudBill(
     }
 
     private CloudBill withCurrency(String code) {
+        String assumed = usage.isEmpty() ? Underlying.PLAIN_CURRENCY : usage.getFirst().currency;
         return new CloudBill(
                 firstDay,
                 lastDay,
                 usage.stream().map(row -> row.inCurrency(code)).toList(),
                 notes.stream()
-                        .filter(note -> !note.startsWith(BillCurrency.ASSUMED))
-                        .map(note -> note.replaceFirst("^(Left out: \\S+) [A-Z]{3} ", "$1 " + code + " "))
+                        .filter(note -> !note.equals(BillCurrency.assumption(assumed)))
+                        .map(note -> note.replace(" " + assumed + " ", " " + code + " "))
                         .toList(),
                 fingerprints,
                 Optional.of(files().stream().map(file -> file.inCurrency(code)).toList()));

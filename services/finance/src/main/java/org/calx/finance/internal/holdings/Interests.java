@@ -19,48 +19,58 @@ import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
 import org.calx.finance.units.Security;
 import org.calx.finance.units.UnitBid;
+import org.calx.service.internal.closing.ClosingObstacle;
 
 /** What an account owns, owes or is owed here. The exchange knows none of it, and would close the account as empty. */
 public record Interests(Books books) {
 
     /** One description for each, such as {@code loan 3}; empty if the account may be closed. */
     public List<String> of(int accountId) {
-        return list(accountId, false);
+        return ClosingObstacle.texts(list(accountId, false));
     }
 
-    private List<String> list(int accountId, boolean onlyInvestments) {
+    private List<ClosingObstacle> list(int accountId, boolean onlyInvestments) {
         Predicate<Document> counts = deal -> !onlyInvestments || !isDebtOf(deal, accountId);
-        List<String> found = new ArrayList<>();
+        List<ClosingObstacle> found = new ArrayList<>();
         found.addAll(asParty(Facility.class, "loan", accountId, counts));
         found.addAll(asParty(Receivable.class, "receivable", accountId, counts));
         found.addAll(asParty(Policy.class, "policy", accountId));
         found.addAll(asParty(Swap.class, "swap", accountId));
         found.addAll(asParty(UnitBid.class, "bid", accountId));
-        found.addAll(asParty(FxQuote.class, "currency quote", accountId));
-        found.addAll(asParty(FxDeal.class, "currency deal", accountId));
+        found.addAll(asParty(FxQuote.class, "currency_quote", accountId));
+        found.addAll(asParty(FxDeal.class, "currency_deal", accountId));
         found.addAll(asParty(Pool.class, "pool", accountId));
         new UnitLoans(books)
-                .running(accountId).stream().filter(counts).forEach(loan -> found.add("unit loan " + loan.id));
+                .running(accountId).stream()
+                        .filter(counts)
+                        .forEach(loan -> found.add(ClosingObstacle.of("unit_loan", loan.id, "unit loan " + loan.id)));
         if (!onlyInvestments) {
-            books.owned(Title.class, accountId).forEach(title -> found.add("title " + title.id));
+            books.owned(Title.class, accountId)
+                    .forEach(title -> found.add(ClosingObstacle.of("title", title.id, "title " + title.id)));
         }
         books.open(Security.class).stream()
                 .filter(security -> security.held(accountId) > 0)
-                .forEach(security -> found.add(
-                        String.format(Locale.ROOT, "%d units of %s", security.held(accountId), security.symbol)));
+                .forEach(security -> found.add(ClosingObstacle.of(
+                        "units",
+                        security.symbol,
+                        String.format(Locale.ROOT, "%d units of %s", security.held(accountId), security.symbol))));
         books.open(Fund.class).stream()
                 .filter(fund -> fund.owedMicros(accountId) > 0)
-                .forEach(fund -> found.add("a redemption of " + books.get(Security.class, fund.securityId).symbol));
+                .forEach(fund -> found.add(ClosingObstacle.of(
+                        "fund_order",
+                        fund.id,
+                        "a redemption of " + books.get(Security.class, fund.securityId).symbol)));
         books.open(Fund.class).stream()
                 .filter(fund -> fund.orders.stream().anyMatch(order -> order.accountId() == accountId))
-                .forEach(fund -> found.add("an order for " + books.get(Security.class, fund.securityId).symbol));
+                .forEach(fund -> found.add(ClosingObstacle.of(
+                        "fund_order", fund.id, "an order for " + books.get(Security.class, fund.securityId).symbol)));
         if (!onlyInvestments) {
             books.settings.funds().stream()
                     .filter(fund -> fund.accountId() == accountId || fund.managerId() == accountId)
-                    .forEach(fund -> found.add("fund " + fund.symbol()));
+                    .forEach(fund -> found.add(ClosingObstacle.of("fund", fund.symbol(), "fund " + fund.symbol())));
         }
         if (books.cash.isMoving(accountId)) {
-            found.add("a payment in flight");
+            found.add(ClosingObstacle.of("a payment in flight"));
         }
         return found;
     }
@@ -72,18 +82,20 @@ public record Interests(Books books) {
     }
 
     /** Its interests, with what the account has paid to pools, which stays in its hold until they pay it out. */
-    public List<String> obstaclesToClosing(int accountId) {
-        List<String> found = new ArrayList<>(of(accountId));
+    public List<ClosingObstacle> obstaclesToClosing(int accountId) {
+        List<ClosingObstacle> found = list(accountId, false);
         books.open(Pool.class).stream()
                 .filter(pool -> pool.collected.holds.getOrDefault(accountId, 0L) > 0)
-                .forEach(pool -> found.add(
-                        "repayments that pool " + pool.id + " pays out once your titles and other deals have ended"));
+                .forEach(pool -> found.add(ClosingObstacle.of(
+                        "pool",
+                        pool.id,
+                        "repayments that pool " + pool.id + " pays out once your titles and other deals have ended")));
         return found;
     }
 
     /** Those that may bring the account cash, apart from titles and its own debts. */
     public List<String> investments(int accountId) {
-        return list(accountId, true);
+        return ClosingObstacle.texts(list(accountId, true));
     }
 
     /** An active loan of units is no mere debt, since some of its collateral may come back. */
@@ -91,18 +103,19 @@ public record Interests(Books books) {
         return deal.accountId == accountId && !(deal instanceof UnitLoan loan && loan.isActive());
     }
 
-    private List<String> asParty(Class<? extends Document> type, String name, int accountId) {
-        return asParty(type, name, accountId, _ -> true);
+    private List<ClosingObstacle> asParty(Class<? extends Document> type, String subject, int accountId) {
+        return asParty(type, subject, accountId, _ -> true);
     }
 
-    private List<String> asParty(
-            Class<? extends Document> type, String name, int accountId, Predicate<Document> counts) {
+    private List<ClosingObstacle> asParty(
+            Class<? extends Document> type, String subject, int accountId, Predicate<Document> counts) {
         return books.open(type).stream()
                 .filter(counts)
                 .filter(document ->
                         document.accountId == accountId && !(document instanceof Receivable sale && sale.isDischarged)
                                 || isCounterparty(document, accountId))
-                .map(document -> name + " " + document.id)
+                .map(document ->
+                        ClosingObstacle.of(subject, document.id, subject.replace('_', ' ') + " " + document.id))
                 .toList();
     }
 

@@ -9,6 +9,9 @@ import org.calx.service.money.Payment.Subject;
 
 /** Names what a payment is for, as activity and records show it. */
 public final class Purposes {
+    /** Logged with the return of a hold that its deal has not taken, to distinguish that from a cancellation. */
+    public static final long UNUSED_HOLD = -1;
+
     private Purposes() {}
 
     /** For a purpose that belongs to one kind of document. A fee or a return gets no subject. */

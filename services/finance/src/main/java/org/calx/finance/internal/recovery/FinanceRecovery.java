@@ -18,6 +18,7 @@ import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.lending.LoanSettlement;
 import org.calx.finance.internal.lending.UnitLoan;
 import org.calx.finance.internal.lending.UnitLoans;
+import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.internal.service.DealDocuments;
 import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.state.Books;
@@ -110,6 +111,20 @@ public final class FinanceRecovery implements DealHooks {
                         hasPaid && service.within(sql, books -> find(books, key).isEmpty()));
     }
 
+    /** The notes of a fund's dealing name the lost account, so its successor would be paid for units and keep them. */
+    @Override
+    public boolean takesSuccessor(String key) {
+        return !isShared(key);
+    }
+
+    @Override
+    public void replaceAccount(Transaction sql, int lostId, int successorId) {
+        service.run(sql, books -> {
+            new DealDocuments(books).replaceAccount(lostId, successorId);
+            new Loans(books).passLostTitles(lostId, successorId);
+        });
+    }
+
     @Override
     public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
         List<LostMove> kept = new ArrayList<>();
@@ -166,7 +181,7 @@ public final class FinanceRecovery implements DealHooks {
             } else if (purpose == Purpose.UNIT_BID && deal instanceof UnitBid bid) {
                 new UnitBids(books)
                         .sell(cash.toAccountId(), new SellUnits("", bid.id, cash.micros() / bid.priceMicros));
-            } else if (purpose == Purpose.RETURN && deal.isOpen()) {
+            } else if (purpose == Purpose.RETURN && move.units() != Purposes.UNUSED_HOLD && deal.isOpen()) {
                 repeatCancel(books, deal, cash);
             }
         } catch (ApiException e) {

@@ -54,6 +54,14 @@ public record DealDocuments(Books books) {
                 .flatMap(type -> books.find(type, deal.number()));
     }
 
+    /** Makes another account the party to an account's open deals. */
+    public void replaceAccount(int oldId, int newId) {
+        for (Document deal : holders()) {
+            deal.accountId = deal.accountId == oldId ? newId : deal.accountId;
+            deal.counterparty = deal.counterparty == oldId ? newId : deal.counterparty;
+        }
+    }
+
     /** Returns the deals that may hold cash. */
     List<DealId> open() {
         Set<DealId> deals = new LinkedHashSet<>();

@@ -40,6 +40,7 @@ import org.calx.finance.internal.links.GridLink;
 import org.calx.finance.internal.links.LeaseLink;
 import org.calx.finance.internal.links.LedgerLink;
 import org.calx.finance.internal.links.LinkHost;
+import org.calx.finance.internal.money.FinanceEntryType;
 import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.internal.standing.DefaultCase;
 import org.calx.finance.pool.Pools;
@@ -56,6 +57,7 @@ import org.calx.service.ServiceRuntime;
 import org.calx.service.account.HeldCashMove;
 import org.calx.service.account.Holdings;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.internal.closing.ClosingObstacle;
 import org.calx.service.internal.facts.ComputeFacts.MachineList;
 import org.calx.service.internal.facts.ComputeFacts.MachineQuery;
 import org.calx.service.internal.facts.ComputeFacts.RevenueQuery;
@@ -67,7 +69,7 @@ import org.calx.service.store.Transaction;
 import org.calx.support.internal.due.DueWork;
 
 /** Routes events and the exchange's answers, and does the timed work once a minute of venue time. */
-public final class FinanceService implements NettedService, LinkHost {
+public final class FinanceService implements ClosingObstacle.Source, NettedService, LinkHost {
     private static final long ROUND_VENUE_S = 60;
 
     /** Bounds the work on a venue whose clock runs fast. */
@@ -168,6 +170,11 @@ public final class FinanceService implements NettedService, LinkHost {
 
     @Override
     public List<String> obligations(int accountId) {
+        return ClosingObstacle.texts(closingObstacles(accountId));
+    }
+
+    @Override
+    public List<ClosingObstacle> closingObstacles(int accountId) {
         return transact(books -> new Interests(books).obstaclesToClosing(accountId));
     }
 
@@ -293,7 +300,14 @@ public final class FinanceService implements NettedService, LinkHost {
         Document deal = new DealDocuments(books)
                 .find(Purposes.deal(held.purpose(), held.documentId()))
                 .orElseThrow();
-        books.postReturn(deal, held.pot(), held.accountId());
+        books.post(
+                FinanceEntryType.RETURN,
+                deal,
+                entry -> entry.pay(
+                        entry.label(Purpose.RETURN, Purposes.UNUSED_HOLD),
+                        held.pot(),
+                        Long.MAX_VALUE,
+                        held.accountId()));
     }
 
     @Override

@@ -185,10 +185,10 @@ final class Batch {
                     }
                     if (isRejected && row == 0) {
                         dropped.skip("no row", reason);
-                    } else if (isRejected) {
-                        dropped.reject(place.apply(row), reason, settings.source == Source.SKYPILOT);
                     }
                 })
+                .rejectingTo(rejected ->
+                        dropped.reject(place.apply(rejected.row()), rejected, settings.source == Source.SKYPILOT))
                 .warningTo(warning -> notes.add(warning.substring(warning.indexOf(": ") + 2)));
         List<Observation> read = new ArrayList<>();
         ObservationReader.readText(file, text, !isLegacy(), log, read::add);

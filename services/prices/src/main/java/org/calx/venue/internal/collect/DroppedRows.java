@@ -4,16 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import org.calx.index.internal.rows.RejectedRow;
 
 /** The rows of one collection that are not stored, by cause. */
 final class DroppedRows {
     /** Rows that the index's reader rejects by design. */
     private static final Set<String> EXPECTED_CAUSES = Set.of("stale", "serverless", "forward", "wash trade");
-
-    /** Catalogues also list machines without a GPU, parts of one, and machines that are sold only as spot. */
-    private static final Pattern NO_OFFER =
-            Pattern.compile("(model|price): ''.*|gpu count: '0(\\.\\d+)?'.*|price: '0(\\.0+)?'.*");
 
     private static final int MAX_EXAMPLE_CHARS = 160;
 
@@ -32,19 +28,33 @@ final class DroppedRows {
     /**
      * Counts a row that the index's reader has rejected.
      *
-     * @param reason its cause, a colon and the details
      * @param isCatalogue whether the table also lists machines that are no GPU offers
      */
-    void reject(String place, String reason, boolean isCatalogue) {
-        String[] parts = reason.split(": ", 2);
-        if (isCatalogue && NO_OFFER.matcher(reason).matches()) {
+    void reject(String place, RejectedRow row, boolean isCatalogue) {
+        if (isCatalogue
+                && row.cell().filter(cell -> isNoOffer(row.cause(), cell)).isPresent()) {
             skip("no whole GPU or no price", place);
-        } else if (EXPECTED_CAUSES.contains(parts[0])) {
-            skip(parts[0], place);
+        } else if (EXPECTED_CAUSES.contains(row.cause())) {
+            skip(row.cause(), place);
         } else {
-            unreadable++;
-            skip("unreadable " + parts[0], place + ": " + parts[parts.length - 1]);
+            skipUnreadable(place, row.cause(), row.detail());
         }
+    }
+
+    /** Counts a row with a field that is not understood. */
+    void skipUnreadable(String place, String field, String detail) {
+        unreadable++;
+        skip("unreadable " + field, place + ": " + detail);
+    }
+
+    /** Catalogues also list machines without a GPU, parts of one, and machines that are sold only as spot. */
+    private static boolean isNoOffer(String cause, String cell) {
+        return switch (cause) {
+            case "model" -> cell.isEmpty();
+            case "gpu count" -> cell.matches("0(\\.\\d+)?");
+            case "price" -> cell.matches("(0(\\.0+)?)?");
+            default -> false;
+        };
     }
 
     int count() {

@@ -37,7 +37,7 @@ final class RentalFeed {
         String months = cell(offer, "/commitment/months").replaceFirst("\\.0+$", "");
         boolean isCommitted = "reserved".equals(kind) || !months.matches("0?");
         if (!fetched.matches("(\\d{4}-\\d\\d-\\d\\d.*)?")) {
-            batch.dropped().reject(name, "fetched_at: '" + fetched + "' is not a time", false);
+            batch.dropped().skipUnreadable(name, "fetched_at", "'" + fetched + "' is not a time");
         } else if (!fetched.isEmpty() && fetched.compareTo(date) < 0) {
             batch.dropped().skip("stale", name);
         } else if (isCommitted && !TERMS_BY_MONTHS.containsKey(months)) {

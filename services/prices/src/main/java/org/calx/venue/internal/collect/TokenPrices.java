@@ -77,7 +77,7 @@ final class TokenPrices {
         } else if (!offer.has("cost") || inputMicros == 0 || outputMicros == 0) {
             dropped.skip("free or by subscription", seller);
         } else if (inputMicros < 0 || outputMicros < 0) {
-            dropped.reject(seller, "price: cost.input and cost.output must be numbers above 0", false);
+            dropped.skipUnreadable(seller, "price", "cost.input and cost.output must be numbers above 0");
         } else {
             return OptionalLong.of(Decimals.divideHalfUp(
                     Math.addExact(Math.multiplyExact(inputMicros, INPUT_TOKENS), outputMicros), INPUT_TOKENS + 1));

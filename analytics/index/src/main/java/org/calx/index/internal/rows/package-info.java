@@ -1,0 +1,2 @@
+/** What the reader of observations reports about single rows. */
+package org.calx.index.internal.rows;

@@ -1,0 +1,2 @@
+/** What keeps an account open at a service. */
+package org.calx.service.internal.closing;
