@@ -6,6 +6,7 @@ import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
+import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Work.JobState;
@@ -25,6 +26,9 @@ final class JobWatch implements Check {
 
     /** How long an agent takes to follow the venue, at most. */
     private static final long LAG_S = 120;
+
+    /** How long a job waits for its volume, also if its lease starts later. */
+    private static final long MAX_WAIT_S = 7 * Draws.DAY_S;
 
     private final Scene scene;
     private final List<Workload> open = new ArrayList<>();
@@ -158,11 +162,17 @@ final class JobWatch implements Check {
         Job stored = scene.store.jobs.get(job.jobId());
         boolean hasWaited = stored.endedS > Math.max(job.submittedS(), lease.startS) + LAG_S;
         return lease.transfer != null
-                || lease.origin != Lease.Origin.JOB && lease.endS <= stored.endedS
+                || lease.origin != Lease.Origin.JOB && !hasHoursAfter(lease, stored.endedS)
+                || job.volume() != null && stored.endedS >= job.submittedS() + MAX_WAIT_S
                 || hasWaited
                         && (job.volume() != null
                                 || stored.deadline != null
                                 || lease.endS >= lease.startS + job.limitS());
+    }
+
+    /** A lease that was rejected, or given up before its start, has no hours although its end lies ahead. */
+    private static boolean hasHoursAfter(Lease lease, long timeS) {
+        return lease.state != LeaseState.REJECTED && lease.endS > Math.max(lease.startS, timeS);
     }
 
     private void checkOpen(Workload job, JobState state, JsonNode view, List<Execution> runs, Deal deal) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Check;
@@ -33,7 +34,10 @@ public final class CashCheck implements Check {
     private final String service;
     private final int agentId;
     private final Map<Route, Long> lostMicros = new HashMap<>();
-    private final Map<Route, Long> repeatedMicros = new HashMap<>();
+
+    /** What the service has yet to post again, for each route used since the loss. A payment repeats only what was lost before it. */
+    private final Map<Route, Long> unrepeatedMicros = new HashMap<>();
+
     private final Map<Integer, Long> startMicros = new HashMap<>();
     private final Differences differences;
 
@@ -65,7 +69,10 @@ public final class CashCheck implements Check {
     @Override
     public void onStoreBack(String name, List<PostedEntry> lost) {
         if (name.equals(service)) {
-            lost.forEach(posted -> addPayments(lostMicros, posted));
+            lost.forEach(posted -> forEachPayment(posted, (route, micros) -> {
+                lostMicros.merge(route, micros, Long::sum);
+                unrepeatedMicros.merge(route, micros, Long::sum);
+            }));
             lostSoldRentMicros += lost.stream()
                     .flatMap(this::legs)
                     .filter(leg -> "sold_rent".equals(leg.purpose()))
@@ -77,21 +84,23 @@ public final class CashCheck implements Check {
     @Override
     public void onEntry(String name, PostedEntry posted) {
         if (name.equals(service) && !lostMicros.isEmpty()) {
-            addPayments(repeatedMicros, posted);
+            forEachPayment(
+                    posted,
+                    (route, micros) -> unrepeatedMicros.put(
+                            route, Math.max(0, unrepeatedMicros.getOrDefault(route, 0L) - micros)));
         }
     }
 
-    private void addPayments(Map<Route, Long> sums, PostedEntry posted) {
+    private void forEachPayment(PostedEntry posted, ObjLongConsumer<Route> action) {
         legs(posted)
                 .filter(leg -> leg.kind() == Leg.Kind.PAYMENT
                         && leg.from().accountId() != leg.to().accountId())
-                .forEach(leg -> sums.merge(
+                .forEach(leg -> action.accept(
                         new Route(
                                 posted.entry().deal(),
                                 leg.from().accountId(),
                                 leg.to().accountId()),
-                        leg.micros(),
-                        Long::sum));
+                        leg.micros()));
     }
 
     private Stream<Leg> legs(PostedEntry posted) {
@@ -152,7 +161,7 @@ public final class CashCheck implements Check {
         });
         if (doubtfulIds.isEmpty()) {
             lostMicros.clear();
-            repeatedMicros.clear();
+            unrepeatedMicros.clear();
             lostSoldRentMicros = 0;
         }
     }
@@ -171,10 +180,8 @@ public final class CashCheck implements Check {
                 .collect(Collectors.toSet());
         Map<Integer, Long> leadMicros = new HashMap<>();
         lostMicros.forEach((lost, micros) -> {
-            long leftMicros = unbooked.contains(lost.deal.toString())
-                    ? micros
-                    : Math.max(0, micros - repeatedMicros.getOrDefault(lost, 0L));
-            Stream.concat(lostMicros.keySet().stream(), repeatedMicros.keySet().stream())
+            long leftMicros = unbooked.contains(lost.deal.toString()) ? micros : unrepeatedMicros.get(lost);
+            unrepeatedMicros.keySet().stream()
                     .filter(route -> route.deal.equals(lost.deal))
                     .flatMap(route -> Stream.of(route.payerId, route.payeeId))
                     .distinct()
