@@ -15,6 +15,7 @@ import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.internal.GpuHealth;
 
 /** One machine. Its readings are not stored; the next heartbeat brings them. */
 public final class Node extends Document {
@@ -28,6 +29,9 @@ public final class Node extends Document {
 
     /** What its agent says of its driver and processor; null if it has not said. */
     public Sizing.NodePlatform reportedPlatform;
+
+    /** What its agent says of each GPU; null if it has not said. */
+    public GpuHealth.NodeGpus reportedGpus;
 
     /** What turns the times of its grade into real time. A simulated node dates its grade by the venue's clock. */
     public long gradeShiftS;
@@ -106,6 +110,18 @@ public final class Node extends Document {
     /** Whether it has failed a check, and has not been measured since. */
     public boolean isVoided() {
         return voidedGradeS > 0 && spec.grade().measuredS() <= voidedGradeS;
+    }
+
+    /** How many of its GPUs cannot run work. An agent of an earlier release reports only all or none. */
+    public int unusableGpus() {
+        if (isDown()) {
+            return spec.units();
+        }
+        return reportedGpus == null
+                ? 0
+                : (int) reportedGpus.gpus().stream()
+                        .filter(gpu -> gpu.state() == GpuHealth.GpuState.UNUSABLE)
+                        .count();
     }
 
     /** Whether its leases should move. */

@@ -55,6 +55,11 @@ public final class Placement {
         return placement;
     }
 
+    /** Whether its lease cannot work here now. Heat, and a fault of another lease's GPU, do not count. */
+    public boolean isUnusable() {
+        return node.isDown() || lease.fault != null;
+    }
+
     /** Whether it includes this second. */
     public boolean covers(long atS) {
         return fromS <= atS && atS < toS;

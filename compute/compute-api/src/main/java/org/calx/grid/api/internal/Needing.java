@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Instancing;
+import org.calx.grid.protocol.internal.GpuHealth.CudaCheck;
 import org.calx.service.method.Field;
 
 /** What machines have and what workloads need of them. The records that extend released ones keep their names, which the SDKs use. */
@@ -36,7 +37,10 @@ public final class Needing {
             @Field("The newest CUDA version of that driver.")
             Optional<String> cuda,
 
-            @Field("`amd64` or `arm64`.") Optional<String> processor) {
+            @Field("`amd64` or `arm64`.") Optional<String> processor,
+
+            @Field("For NVIDIA's GPUs, whether the provider's agent has seen CUDA start in a container.")
+            Optional<CudaCheck> cudaCheck) {
 
         /** For the reference pages. */
         public static final Platform EXAMPLE = new Platform(
@@ -46,7 +50,8 @@ public final class Needing {
                 Optional.of("hopper"),
                 Optional.of("570.86.15"),
                 Optional.of("12.8"),
-                Optional.of("amd64"));
+                Optional.of("amd64"),
+                Optional.of(CudaCheck.PASSED));
     }
 
     /** A template's image for some machines. */

@@ -14,6 +14,7 @@ import org.calx.grid.api.internal.Needing.Platform;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.internal.GpuHealth.CudaCheck;
 import org.calx.grid.state.Node;
 import org.calx.table.internal.Architecture;
 
@@ -61,7 +62,9 @@ public final class Platforms {
                         .filter(WORD.asMatchPredicate())
                         .map(Platforms::withOciNames)
                         .or(() -> Optional.of("arm64")
-                                .filter(_ -> GRACE.matcher(model).matches())));
+                                .filter(_ -> GRACE.matcher(model).matches())),
+                vendor.filter(NVIDIA::equals)
+                        .map(_ -> node.reportedGpus == null ? CudaCheck.UNKNOWN : node.reportedGpus.cudaCheck()));
     }
 
     /** What all of some nodes have. */
@@ -74,7 +77,8 @@ public final class Platforms {
                 common(all, Platform::gpuArchitecture),
                 common(all, Platform::driver),
                 common(all, Platform::cuda),
-                common(all, Platform::processor));
+                common(all, Platform::processor),
+                common(all, Platform::cudaCheck));
     }
 
     private static <T> Optional<T> common(List<Platform> all, Function<Platform, Optional<T>> part) {

@@ -3,9 +3,7 @@ package org.calx.acceptance.simulator.venue.machines;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Turn;
@@ -20,7 +18,7 @@ import org.calx.grid.state.Digests;
 import org.calx.provider.Disk;
 import org.calx.provider.agent.Provider;
 import org.calx.provider.agent.internal.SteppedAgent;
-import org.calx.provider.telemetry.Report;
+import org.calx.provider.engine.Run;
 import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
 
@@ -89,13 +87,12 @@ final class Cluster {
     }
 
     SteppedAgent newAgent(Rpc rpc, DataLink data) {
-        Map<String, Report> reports = new HashMap<>();
-        nodes.forEach(node -> reports.put(node, SimulatedGpus.telemetry(name, node, Draws.model(world))));
+        String model = Draws.model(world);
         return Provider.stepped(
                 folder,
                 new SteppedAgent.Hardware(
                         engine,
-                        reports::get,
+                        node -> engine.gpus.telemetry(node, model),
                         _ -> SimulatedGpus.measurement(world.now().getEpochSecond())),
                 new SteppedAgent.Access(rpc, data, secret, joined));
     }
@@ -110,7 +107,23 @@ final class Cluster {
 
     /** Whether the agent and all nodes work. */
     boolean isWhole() {
-        return agent.isOn() && nodes.stream().noneMatch(engine.truth()::isDown);
+        return agent.isOn() && engine.gpus.areHealthy() && nodes.stream().noneMatch(engine.truth()::isDown);
+    }
+
+    /** Gives a node's GPUs a fault until {@link #repair}, and kills what runs on those that stop working. */
+    void breakGpus(String node, SimulatedGpus.Fault fault) {
+        Truth truth = engine.truth();
+        long nowS = world.now().getEpochSecond();
+        engine.gpus.fail(node, fault);
+        if (engine.gpus.hasDriverFault(node)) {
+            engine.fail(node);
+        } else if (fault == SimulatedGpus.Fault.LOST) {
+            truth.loseGpu(node, nowS);
+            engine.running()
+                    .filter(run -> engine.gpus.hasLostGpu(run.key.leaseId()))
+                    .forEach(run -> run.end(Run.State.LOST, nowS));
+        }
+        agent.wake();
     }
 
     void switchOff() {

@@ -35,6 +35,8 @@ final class SimulatedEngine implements MovingTags {
     private static final long MEMORY_MIB = 1 << 20;
     private static final long DISK_MIB = 8 << 20;
 
+    final SimulatedGpus gpus;
+
     private final String name;
     private final List<String> nodes;
     private final Path folder;
@@ -57,6 +59,7 @@ final class SimulatedEngine implements MovingTags {
         this.name = name;
         this.nodes = nodes;
         this.folder = folder;
+        gpus = new SimulatedGpus(name, usable);
     }
 
     /** What has happened until now. */
@@ -87,9 +90,8 @@ final class SimulatedEngine implements MovingTags {
     }
 
     void repair(String node) {
-        catchUp();
-        truth.downtimes.replaceAll(each ->
-                each.node().equals(node) ? new Truth.Downtime(node, each.fromS(), Math.min(each.toS(), nowS)) : each);
+        truth().endDowntimes(node, nowS);
+        gpus.repair(node);
     }
 
     private void catchUp() {
@@ -113,18 +115,18 @@ final class SimulatedEngine implements MovingTags {
         truth.findWaste(usable.values(), runs.values(), fromS, nowS);
     }
 
-    /** GPUs that a held lease has lent count for that lease only. */
     private void deliver(long leaseId, Slot slot, long fromS, long toS) {
-        truth.deliver(leaseId, slot, fromS, toS);
-        draws.stream()
-                .filter(draw -> draw.workloadLeaseId() == leaseId
-                        && draw.node().equals(slot.node())
-                        && held.containsKey(draw.leaseId()))
-                .forEach(draw -> truth.deliver(
-                        leaseId,
-                        new Slot(slot.node(), -draw.units()),
-                        Math.max(fromS, draw.fromS()),
-                        Math.min(toS, draw.toS())));
+        if (!gpus.hasLostGpu(leaseId)) {
+            Stream<Drawing.DrawnSlot> uncounted = draws.stream()
+                    .filter(draw -> draw.workloadLeaseId() == leaseId && held.containsKey(draw.leaseId())
+                            || draw.leaseId() == leaseId && gpus.hasLostGpu(draw.workloadLeaseId()));
+            truth.deliver(leaseId, slot, fromS, toS, uncounted);
+        }
+    }
+
+    @Override
+    public Optional<Set<Long>> holders(String node, String pciBusId) {
+        return Optional.of(gpus.holders(node, pciBusId));
     }
 
     /** Takes what the venue has told the agent about who has the lent GPUs. */
@@ -176,7 +178,7 @@ final class SimulatedEngine implements MovingTags {
 
     private Node node(String node) {
         Availability working = drained.contains(node) ? Availability.DRAINED : Availability.UP;
-        Availability state = truth.isDown(node) ? Availability.DOWN : working;
+        Availability state = truth.isDown(node) && !gpus.hasDriverFault(node) ? Availability.DOWN : working;
         return new Node(
                 node,
                 SimulatedGpus.PER_NODE,
@@ -231,6 +233,7 @@ final class SimulatedEngine implements MovingTags {
         Assignment before = usable.put(lease.leaseId(), part);
         if (before == null || !before.slots().equals(slots)) {
             change();
+            gpus.onChange(lease.leaseId());
             world.note(name + " holds " + slots + " for lease " + lease.leaseId());
         }
         workingFolders.putIfAbsent(lease.leaseId(), new LinkedHashSet<>());
@@ -248,6 +251,7 @@ final class SimulatedEngine implements MovingTags {
         world.note(name + " releases lease " + leaseId);
         held.remove(leaseId);
         usable.remove(leaseId);
+        gpus.onChange(leaseId);
         Optional.ofNullable(workingFolders.remove(leaseId))
                 .filter(files -> !files.isEmpty())
                 .ifPresent(files -> truth.wipedFolders.add(new Truth.WipedFolder(leaseId, List.copyOf(files), nowS)));

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Metering;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Drawing;
 import org.calx.provider.engine.Engine;
 
 /** What has really happened on one cluster. The engine writes it, checks read it, and the product never sees it. */
@@ -49,7 +50,34 @@ final class Truth {
 
     private final Map<Long, List<Delivery>> deliveries = new TreeMap<>();
 
-    void deliver(long leaseId, Slot slot, long fromS, long toS) {
+    /** Records the loss of one GPU, which leaves its node up. */
+    void loseGpu(String node, long nowS) {
+        downtimes.add(new Downtime(gpuOf(node), nowS, Long.MAX_VALUE));
+    }
+
+    void endDowntimes(String node, long nowS) {
+        downtimes.replaceAll(each -> List.of(node, gpuOf(node)).contains(each.node)
+                ? new Downtime(each.node, each.fromS, Math.min(each.toS, nowS))
+                : each);
+    }
+
+    private static String gpuOf(String node) {
+        return "a GPU of " + node;
+    }
+
+    /** Delivers a slot without some lent GPUs. Those count only for their lender, and only while their workload can use them. */
+    void deliver(long leaseId, Slot slot, long fromS, long toS, Stream<Drawing.DrawnSlot> uncounted) {
+        deliver(leaseId, slot, fromS, toS);
+        uncounted
+                .filter(draw -> draw.node().equals(slot.node()))
+                .forEach(draw -> deliver(
+                        leaseId,
+                        new Slot(slot.node(), -draw.units()),
+                        Math.max(fromS, draw.fromS()),
+                        Math.min(toS, draw.toS())));
+    }
+
+    private void deliver(long leaseId, Slot slot, long fromS, long toS) {
         if (fromS < toS) {
             deliveries
                     .computeIfAbsent(leaseId, _ -> new ArrayList<>())
