@@ -210,6 +210,7 @@ public final class ClusterFolder {
                 "master-key = master.key",
                 idle(plan)));
         if (plan.market()) {
+            lines.add("demo = true");
             lines.add("notice = \"Demo market with play money. Nothing here can be paid out.\"");
         }
         if (Files.isRegularFile(Path.of(page, "index.html"))) {

@@ -169,6 +169,7 @@ final class DemoConf {
                   days.enabled = %b
 
                   gateway {
+                    demo = true
                     notice = "Demo market with play money. Nothing here can be paid out. The index's firm offers, and fixings older than its data, are simulated."
                     notice-zh = "演示市场，使用虚拟资金，不能提现。指数的确定报价及早于价格数据的定盘价为模拟值。"
                     attributions = %s
