@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.machines;
 
+import java.util.stream.LongStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -226,10 +227,9 @@ record DeliveredHours(Scene scene) implements Check {
                 .sum();
     }
 
-    private long deliveredUnitS(Deal deal, long fromS, long toS) {
-        return scene.clusters
-                .truths()
-                .mapToLong(truth -> truth.deliveredUnitS(deal.place(), fromS, toS))
-                .sum();
-    }
+    /** A lease that continues another has run under its own number, if the two were parted in a lost time. */
+private long deliveredUnitS(Deal deal, long fromS, long toS) {
+return scene.clusters.truths().flatMapToLong(truth -> LongStream.of(deal.place(), deal.id()).distinct()
+.map(id -> truth.deliveredUnitS(id, fromS, toS))).sum();
+}
 }

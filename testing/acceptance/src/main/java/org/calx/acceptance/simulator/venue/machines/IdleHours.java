@@ -1,9 +1,13 @@
 package org.calx.acceptance.simulator.venue.machines;
 
+import java.util.List;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.store.Transaction;
 
 /**
  * No workload pays on demand while hours of its owner lie idle on its node. {@link DeliveredHours} shows that a GPU which one lease lends
@@ -12,6 +16,19 @@ import org.calx.grid.api.Renting.Tier;
 record IdleHours(Scene scene) implements Check {
     /** An agent's cycle, a hold, and the start of a job that names the idle lease. */
     private static final long LAG_S = 600;
+
+    /** The market hands an ended job's hours on in its next round, which a skip must not put off. */
+    @Override
+    public void onCommit(String service, Transaction sql, List<PostedEntry> entries) {
+        boolean hasJobEnded = JournalFeed.GRID.equals(service)
+                && scene.store.jobs.changes().stream()
+                        .anyMatch(change -> change.before() != null
+                                && change.before().isOpen()
+                                && !change.after().isOpen());
+        if (hasJobEnded) {
+            scene.clusters.listed().forEach(cluster -> cluster.agent.expect(scene.nowS() + 1));
+        }
+    }
 
     @Override
     public void daily() {
