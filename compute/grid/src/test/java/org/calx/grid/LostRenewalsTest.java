@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
+import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Usage.Complete;
 import org.calx.grid.protocol.Usage.Interval;
@@ -75,6 +76,37 @@ class LostRenewalsTest extends InstanceTestBase {
         loseFourHours(id, () -> market.act(ALICE, "release", Map.of("lease_id", hoursId)));
 
         assertThat(items().toString()).contains("a change of its hours is lost");
+    }
+
+    @Test
+    void hoursBoughtToMakeRoomForALostJobAreAnItem() throws IOException {
+        host.features.add(Drawing.RESIZE);
+        LeaseView hours = market.rent(ALICE, h100(1, 10, Tier.STANDARD));
+        host.tick();
+        long id = create().leaseId().orElseThrow();
+        long startS = market.nowS;
+        String node = hours.nodes().getFirst().node();
+
+        market.loseCommitsOf(() -> {
+            host.tick();
+            market.call(
+                    ALICE,
+                    "submit_job",
+                    Map.of("request_id", "j", "lease_id", hours.leaseId(), "command", "true"),
+                    JsonNode.class);
+            host.pass(4 * HOUR);
+        });
+        rounds();
+        host.cluster.report(
+                List.of(
+                        new Interval(hours.leaseId(), node, startS, market.nowS, 1, Optional.empty()),
+                        new Interval(id, node, startS, market.nowS, 1, Optional.empty())),
+                List.of());
+
+        assertThat(items())
+                .filteredOn(item -> "usage".equals(item.get("kind").asString()))
+                .extracting(item -> item.get("deal").asString())
+                .containsExactly("lease " + id);
     }
 
     @Test

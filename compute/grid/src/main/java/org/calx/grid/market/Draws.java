@@ -78,7 +78,11 @@ record Draws(
             }
         }
         if (lostS < lease.endS) {
-            fallbacks.buy(lease, lease.drawnUntilS(lostS));
+            long fromS = lease.drawnUntilS(lostS);
+            fallbacks.buy(lease, fromS);
+            if (lease.endS > fromS) {
+                lostLeases.noteFallback(lease, fromS);
+            }
         }
         if (lease.pendingMicros == 0) {
             extend(lease);

@@ -20,6 +20,7 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.Timeline;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.internal.history.Losses;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItems;
@@ -43,6 +44,9 @@ public record LostLeases(
     /** Lease, and the time from which other hours pay for it. */
     private static final String DRAW_NOTE = "draw";
 
+    /** Lease, and the time from which it has bought hours in place of those that it drew. */
+    private static final String FALLBACK_NOTE = "fallback";
+
     private static final String TAX_NOTE = "tax_rate";
 
     /** An agent can invent leases. */
@@ -64,6 +68,8 @@ public record LostLeases(
                 }));
         runtime.recovery().onLostNote(DRAW_NOTE, (_, note) -> Optional.ofNullable(leases.get(note.number(1)))
                 .ifPresent(lease -> lease.use.lostEndS = Math.min(lease.use.lostEndS, note.number(2))));
+        runtime.recovery().onLostNote(FALLBACK_NOTE, (_, note) -> leases.find(note.number(1))
+                .ifPresent(lease -> onFallback(lease, note.number(2))));
         runtime.recovery()
                 .onLostNote(FEE_NOTE, (_, note) -> find(note.number(1)).ifPresent(lost -> {
                     lost.feeMicros += note.number(2);
@@ -109,6 +115,11 @@ public record LostLeases(
         runtime.recovery().note(transactions.sql(), DRAW_NOTE, lease.id, fromS);
     }
 
+    /** Logs that a workload pays for itself from a time on. Its agent's reports do not show that. */
+    public void noteFallback(Lease lease, long fromS) {
+        runtime.recovery().note(transactions.sql(), FALLBACK_NOTE, lease.id, fromS);
+    }
+
     /** Whether all of its usage is paid to one account at the buyer's price. */
     private static boolean isPlainRental(Lease lease) {
         return (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.JOB)
@@ -151,6 +162,24 @@ public record LostLeases(
         use.lostEndS = Math.min(note.number(9), clock.nowS());
     }
 
+    private void onFallback(Lease lease, long fromS) {
+        if (lease.placements.stream().anyMatch(placement -> placement.drawnUnitS(fromS, clock.nowS()) > 0)) {
+            listUnbilled(
+                    supply.clusters().require(lease.clusterId),
+                    lease,
+                    "it bought on-demand hours from %s, which are not billed because that change is lost; settle them with the provider"
+                            .formatted(Instant.ofEpochSecond(fromS)));
+        }
+    }
+
+    /** Keeps one item for all usage of a known lease that the last loss has left unbilled. */
+    void listUnbilled(Cluster cluster, Lease lease, String text) {
+        Losses.last(transactions.sql()).filter(_ -> mayList(cluster)).ifPresent(loss -> items().reportOnce(
+                        Difference.of(KIND, name(lease.id), text, lease.accountId, cluster.accountId)
+                                .withKey(clusterKey(cluster.id) + lease.id + " after " + loss.toNs())
+                                .withRemedies(null, "the venue does not pay these hours")));
+    }
+
     /** Takes what a signed report says of a lease that the store lacks. It does nothing in a store that has never lost data. */
     public void onUsage(Cluster cluster, long leaseId, Usage.Report report) {
         Optional<LostLease> found = find(leaseId)
@@ -177,7 +206,7 @@ public record LostLeases(
         }
     }
 
-    boolean mayList(Cluster cluster) {
+    private boolean mayList(Cluster cluster) {
         return Owners.hasLoss(transactions.sql())
                 && supply.providers().isAdmitted(cluster)
                 && items().countOpen(KIND, clusterKey(cluster.id)) < MAX_OPEN_PER_CLUSTER;
@@ -261,7 +290,7 @@ public record LostLeases(
         return "lease " + leaseId;
     }
 
-    static String clusterKey(long clusterId) {
+    private static String clusterKey(long clusterId) {
         return "cluster " + clusterId + " lease ";
     }
 

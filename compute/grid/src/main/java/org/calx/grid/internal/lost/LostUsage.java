@@ -13,8 +13,6 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.internal.history.Losses;
-import org.calx.service.internal.recovery.Difference;
-import org.calx.service.internal.recovery.OpenItems;
 
 /** Usage in the lost time that fits no placement of a known lease, because its move or extension is lost. Needs a transaction. */
 public record LostUsage(
@@ -51,16 +49,12 @@ public record LostUsage(
             long atS = toS - LAG_S;
             if (toS > interval.fromS()
                     && atS > Math.max(place.getFirst().startS, timeS(loss.fromNs()))
-                    && !isBilled(place, interval, atS)
-                    && lostLeases.mayList(cluster)) {
-                String text =
+                    && !isBilled(place, interval, atS)) {
+                lostLeases.listUnbilled(
+                        cluster,
+                        last,
                         "cluster %d reports usage until %s, which is not billed because a change of its hours is lost; settle it with the provider"
-                                .formatted(cluster.id, Instant.ofEpochSecond(toS));
-                new OpenItems(transactions.sql())
-                        .reportOnce(Difference.of(
-                                        LostLeases.KIND, "lease " + last.id, text, last.accountId, cluster.accountId)
-                                .withKey(LostLeases.clusterKey(cluster.id) + last.id + " after " + loss.toNs())
-                                .withRemedies(null, "the venue does not pay these hours"));
+                                .formatted(cluster.id, Instant.ofEpochSecond(toS)));
             }
         });
     }

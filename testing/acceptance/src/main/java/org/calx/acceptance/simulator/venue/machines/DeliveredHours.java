@@ -1,8 +1,8 @@
 package org.calx.acceptance.simulator.venue.machines;
 
-import java.util.stream.LongStream;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.acceptance.simulator.venue.rent.Hours;
@@ -228,8 +228,12 @@ record DeliveredHours(Scene scene) implements Check {
     }
 
     /** A lease that continues another has run under its own number, if the two were parted in a lost time. */
-private long deliveredUnitS(Deal deal, long fromS, long toS) {
-return scene.clusters.truths().flatMapToLong(truth -> LongStream.of(deal.place(), deal.id()).distinct()
-.map(id -> truth.deliveredUnitS(id, fromS, toS))).sum();
-}
+    private long deliveredUnitS(Deal deal, long fromS, long toS) {
+        return scene.clusters
+                .truths()
+                .flatMapToLong(truth -> LongStream.of(deal.place(), deal.id())
+                        .distinct()
+                        .map(id -> truth.deliveredUnitS(id, fromS, toS)))
+                .sum();
+    }
 }
