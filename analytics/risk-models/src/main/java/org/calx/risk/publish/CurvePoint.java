@@ -148,6 +148,11 @@ final class CurvePoint {
         return level;
     }
 
+    /** Returns how far its own evidence moves it from its baseline. The effect of a daily limit is left out. */
+    long evidenceMoveMicros() {
+        return baseline().scale().priceMicros(level) - baseline().priceMicros();
+    }
+
     /** Whether it is a far contract with trades of size or an approved price. */
     boolean isLasting() {
         return isLasting;
@@ -265,7 +270,7 @@ final class CurvePoint {
      */
     void resume(CurvePrice mark, Scale scale, long venueNs, boolean isOfEarlierDate) {
         restart();
-        if (OWN_EVIDENCE.contains(mark.rule()) && !resumeQuotes(mark)) {
+        if (OWN_EVIDENCE.contains(mark.rule()) && !resumeQuotes(mark) && !today.limits.holdsBack(mark)) {
             anchorAt(mark, scale, venueNs, isOfEarlierDate);
         }
         if (mark.status() == PriceStatus.UNDER_REVIEW) {

@@ -1,6 +1,8 @@
 package org.calx.risk.publish;
 
 import org.calx.api.event.ExchangeEvent.DailyLimitsSet;
+import org.calx.model.CurvePrice;
+import org.calx.model.PriceRule;
 import org.calx.risk.internal.CurveRules;
 import org.calx.view.InstrumentView;
 
@@ -21,5 +23,12 @@ record MarkLimits(long lowestMicros, long highestMicros) {
         boolean isFar =
                 baseline.indexLevel() * FAR_FACTOR < lowMicros || baseline.indexLevel() > highMicros * FAR_FACTOR;
         return isFar && stakeLots == 0 ? NONE : new MarkLimits(lowMicros, highMicros);
+    }
+
+    /** Returns whether a limit keeps a mark from its index value, so that its price does not show its evidence. */
+    boolean holdsBack(CurvePrice mark) {
+        return mark.rule() != PriceRule.OPERATOR
+                && mark.priceMicros() != mark.referenceMicros()
+                && mark.priceMicros() == Math.clamp(mark.referenceMicros(), lowestMicros, highestMicros);
     }
 }

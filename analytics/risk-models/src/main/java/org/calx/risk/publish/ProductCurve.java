@@ -229,7 +229,7 @@ final class ProductCurve {
     private double passedMove(InstrumentView month, Baseline own, CurvePoint leader) {
         Baseline other = leader.baseline();
         double ratio = other.indexLevel() > 0 && own.farYears() > 0 ? own.indexLevel() / other.indexLevel() : 1;
-        return (leader.price().priceMicros() - other.priceMicros()) * weightFor(month, leader) * ratio;
+        return leader.evidenceMoveMicros() * weightFor(month, leader) * ratio;
     }
 
     private void update(InstrumentView instrument, Baseline baseline, long venueNs, Consumer<InstrumentView> changed) {

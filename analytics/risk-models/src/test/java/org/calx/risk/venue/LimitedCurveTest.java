@@ -50,6 +50,28 @@ class LimitedCurveTest extends CurveRig {
     }
 
     @Test
+    void aMonthAtItsLimitPassesOnOnlyItsEvidence() {
+        trade(ANN, BOB, SEPTEMBER, 10.2, 10);
+        assertThat(settle(SEPTEMBER)).isEqualTo(10.2);
+        fix(5);
+        assertThat(mark(SEPTEMBER)).isEqualTo(9.18);
+        // One of the premium's 20 days has passed.
+        assertThat(mark(OCTOBER)).isEqualTo(5.19);
+    }
+
+    @Test
+    void aRestartDoesNotTakeALimitForEvidence() {
+        trade(ANN, BOB, SEPTEMBER, 10.2, 10);
+        nextDay();
+        fix(7);
+        restartPublisher();
+        assertThat(settle(SEPTEMBER)).isEqualTo(9.18);
+        fix(7);
+        // 10 % below 9.18, in whole ticks.
+        assertThat(settle(SEPTEMBER)).isEqualTo(8.27);
+    }
+
+    @Test
     void aFallStopsAtTheLowerLimit() {
         fix(7);
         assertThat(settle(SEPTEMBER)).isEqualTo(9);
