@@ -63,8 +63,12 @@ record FundOrders(Commit commit, Doc fund) {
         stake.set(FundStakes.VALUE, Math.max(0, stake.get(FundStakes.VALUE) + units * navMicros));
     }
 
-    /** Deals the orders that are due at a new NAV. Losses are charged only the first time that a NAV is published. */
-    void deal(FundRules.Nav nav, boolean chargesLosses) {
+    /**
+     * Deals the orders that are due at a new NAV. Losses are charged only the first time that a NAV is published.
+     *
+     * @param lost records the redemptions that the fund itself orders
+     */
+    void deal(FundRules.Nav nav, boolean chargesLosses, LostDealing lost) {
         long unitsBefore = issued();
         fund.set("seen_assets_micros", stakes().assetsMicros());
         List<Change> changes = new ArrayList<>();
@@ -83,7 +87,7 @@ record FundOrders(Commit commit, Doc fund) {
                 order.set("units", 0);
             }
         }
-        redeemForDefaulters(nav, changes);
+        redeemForDefaulters(nav, changes, lost);
         long redeemed = changes.stream().mapToLong(Change::redeemed).sum();
         long excessUnits = Math.max(
                 0, redeemed + changes.stream().mapToLong(Change::created).sum() - issued());
@@ -104,11 +108,12 @@ record FundOrders(Commit commit, Doc fund) {
     }
 
     /** Only an account in default loses units that it has not asked to redeem. */
-    private void redeemForDefaulters(FundRules.Nav nav, List<Change> changes) {
+    private void redeemForDefaulters(FundRules.Nav nav, List<Change> changes, LostDealing lost) {
         Doc security = commit.documents.security(fund);
         for (long accountId : security.byAccount("holders").keySet()) {
             long units = -commit.documents.gap(security, "holders/" + accountId);
             if (units > 0 && commit.log.isInDefault(accountId)) {
+                lost.onRedemptionOrder(accountId, units);
                 changes.add(new Change(accountId, 0, redeem(accountId, units, nav.sellMicros()), 0));
             }
         }

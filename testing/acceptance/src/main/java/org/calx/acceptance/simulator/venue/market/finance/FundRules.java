@@ -179,7 +179,7 @@ final class FundRules extends DealRules {
     void finish(Doc fund) {
         Doc stored = documents.after(fund);
         if (hasNewNav(fund)) {
-            new FundOrders(commit, fund).deal(nav, !isNavRepeated);
+            new FundOrders(commit, fund).deal(nav, !isNavRepeated, lost);
             checkTargets(fund);
             lost.onResults(new FundStakes(commit, fund).closeTraded());
         }
@@ -191,7 +191,7 @@ final class FundRules extends DealRules {
                     order.get("units"),
                     commit.request().params().get("units"));
             findings.require(fund, order.get("day") > fund.get("day"), "an order may get a NAV that is known already");
-            lost.onRedemptionOrder(order);
+            lost.onRedemptionOrder(order.owner(), order.get("units"));
         }
         lost.checkOrders(stored);
         findings.expectStored(

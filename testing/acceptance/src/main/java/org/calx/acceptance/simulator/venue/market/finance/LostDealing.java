@@ -34,18 +34,18 @@ final class LostDealing {
         results.addAll(closed);
     }
 
-    void onRedemptionOrder(Doc order) {
-        redemptionOrders.add(List.of(order.owner(), order.get("units")));
+    void onRedemptionOrder(long accountId, long units) {
+        redemptionOrders.add(List.of(accountId, units));
     }
 
-    /** No order to redeem may wait more often than it was given. The fund itself gives those of defaulters. */
+    /** No order to redeem may wait more often than it was given, by its holder or by the fund for a defaulter. */
     void checkOrders(Doc stored) {
         List<List<Long>> given = new ArrayList<>(redemptionOrders);
         for (Doc order : stored.list("orders")) {
-            boolean hasDefaulted = commit.documents.all("default").anyMatch(each -> each.owner() == order.owner());
+
             commit.findings.require(
                     stored,
-                    order.get("units") == 0 || given.remove(List.of(order.owner(), order.get("units"))) || hasDefaulted,
+                    order.get("units") == 0 || given.remove(List.of(order.owner(), order.get("units"))),
                     "nobody has ordered " + order.json());
         }
     }
