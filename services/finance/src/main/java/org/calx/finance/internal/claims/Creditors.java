@@ -83,18 +83,21 @@ public record Creditors(Books books, DefaultCase open) {
         }
     }
 
+    /** Finds or adds a claim. A deal has one, also after it has changed hands. Other claims are listed by holder. */
     private DefaultCase.Debt debt(ClaimKind kind, long documentId, int holderId) {
-        return open.debts.stream()
-                .filter(debt -> debt.kind == kind && debt.documentId == documentId && debt.holderId == holderId)
+        DefaultCase.Debt found = open.debts.stream()
+                .filter(debt -> debt.kind == kind && debt.documentId == documentId)
+                .filter(debt -> documentId != 0 || debt.holderId == holderId)
                 .findFirst()
                 .orElseGet(() -> {
                     DefaultCase.Debt debt = new DefaultCase.Debt();
                     debt.kind = kind;
                     debt.documentId = documentId;
-                    debt.holderId = holderId;
                     open.debts.add(debt);
                     return debt;
                 });
+        found.holderId = holderId;
+        return found;
     }
 
     /** Lenders, pools' investors, buyers of rent and of hours, and the parties and guarantors of contracts. */
