@@ -9,6 +9,7 @@ import org.calx.grid.api.Trading.OrderState;
 import org.calx.grid.internal.api.ContractApi.ContractPricing;
 import org.calx.grid.internal.money.GridDeals;
 import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Conversion;
@@ -134,7 +135,7 @@ record HoldRules(Commit commit) {
                 "wrong-held-rent",
                 lease,
                 heldMicros,
-                mayLack ? 0 : neededMicros - pausedMicros(lease) - roundingMicros,
+                mayLack ? 0 : neededMicros - pausedMicros(lease) - leftBehindMicros(lease) - roundingMicros,
                 maxMicros + roundingMicros);
         commit.requireEqual("wrong-held-rent", lease, lease.heldMicros, heldMicros);
     }
@@ -150,6 +151,22 @@ record HoldRules(Commit commit) {
             placedUntilS = Math.max(placedUntilS, placement.toS);
         }
         return micros;
+    }
+
+    /** The rent of the own hours that a preempted workload was to use on its former nodes. It is held once the workload has new ones. */
+    private static long leftBehindMicros(Lease lease) {
+        long priceSeconds = 0;
+        for (Placement placement : lease.placements) {
+            for (Draw draw : placement.draws) {
+                priceSeconds += draw.units()
+                        * Hours.weigh(
+                                lease.pricesMicros,
+                                Math.max(lease.settledS, placement.toS),
+                                lease.endS,
+                                (fromS, toS) -> Hours.overlapS(fromS, toS, draw.fromS(), draw.toS()));
+            }
+        }
+        return lease.tier == Tier.SPOT ? Math.ceilDiv(priceSeconds, Hours.HOUR_S) : 0;
     }
 
     /** What a contract's instalment brings, which is that of the whole month even if it is late. */
