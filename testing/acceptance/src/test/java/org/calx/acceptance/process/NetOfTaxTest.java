@@ -27,15 +27,7 @@ class NetOfTaxTest extends PriceStoryBase {
 
     @Test
     void vatReachesOnlyTheBills() throws IOException {
-        venue = InstalledVenue.ofCheckout(folder);
-        venue.init("--start 2026-08-31T09:00:00Z");
-        Files.writeString(folder.resolve("v/venue.conf"), """
-                vat { role = principal, country = DE, rate = 0.19 }
-                vat.seller { name = Venue, address = Berlin, tax-id = DE123456789 }
-                """, StandardOpenOption.APPEND);
-        writePrices();
-        venue.up();
-        agents = new HttpRpc(venue.url());
+        openGermanVenue();
         Client investor = customer();
         Client provider = provider("2.975", NODES_PER_PROVIDER);
         allowFinance(investor);
@@ -86,6 +78,18 @@ class NetOfTaxTest extends PriceStoryBase {
                 .contains("DE111111111", "30.40")
                 .doesNotContain(FRENCH);
         payProviderTax();
+    }
+
+    private void openGermanVenue() throws IOException {
+        venue = InstalledVenue.ofCheckout(folder);
+        venue.init("--start 2026-08-31T09:00:00Z");
+        Files.writeString(folder.resolve("v/venue.conf"), """
+                vat { role = principal, country = DE, rate = 0.19 }
+                vat.seller { name = Venue, address = Berlin, tax-id = DE123456789 }
+                """, StandardOpenOption.APPEND);
+        writePrices();
+        venue.up();
+        agents = new HttpRpc(venue.url());
     }
 
     /** The last provider has the French buyer, and charges the venue 19 % of 156. Its other buyers' commissions pay none of that. */
