@@ -24,14 +24,18 @@ try {
     if ((Get-FileHash -Algorithm SHA256 -LiteralPath $wheel).Hash -ne $checksum) {
         throw "calx: $name does not match its checksum, so nothing was installed. The venue may be upgrading, so try again later."
     }
+    $hasUvInstalled = $false
     if (Test-Program uv) {
         uv tool install --quiet --force --reinstall --python '>=3.10' $wheel
-        if ($LASTEXITCODE) { throw 'calx: uv could not install the client.' }
+        $hasUvInstalled = -not $LASTEXITCODE
+    }
+    if ($hasUvInstalled) {
         uv tool update-shell --quiet
         $bin = uv tool dir --bin
     } else {
+        if (-not (Test-Program pipx)) { throw 'calx: uv could not install the client.' }
         pipx install --force '--pip-args=--force-reinstall' $wheel
-        if ($LASTEXITCODE) { throw 'calx: pipx could not install the client.' }
+        if ($LASTEXITCODE) { throw 'calx: pipx could not install the client. It needs Python 3.10; or run "winget install astral-sh.uv".' }
         pipx ensurepath
         $bin = pipx environment --value PIPX_BIN_DIR
     }

@@ -30,23 +30,32 @@ fetch() {
 
 is_on_path() { case :$PATH: in *:"$bin":*) ;; *) return 1 ;; esac }
 
+with_uv() { has uv && UV_TOOL_BIN_DIR=$bin uv tool install --quiet --force --reinstall --python '>=3.10' "$work/$wheel"; }
+
+# pip would keep another build of the same version.
+with_pipx() { has pipx && PIP_FORCE_REINSTALL=1 PIPX_BIN_DIR=$bin pipx install --force "$work/$wheel"; }
+
+with_venv() {
+  for python in python3 python3.14 python3.13 python3.12 python3.11 python3.10; do
+    "$python" -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null \
+      && "$python" -m venv "$home/python" \
+      && "$home/python/bin/python" -m pip install --quiet --disable-pip-version-check --force-reinstall "$work/$wheel" \
+      && ln -sf "$home/python/bin/calx" "$home/python/bin/calx-compute" "$bin/" \
+      && return
+  done
+  return 1
+}
+
 install_client() {
   wheel=$(offered 'calx_exchange-[0-9a-z.]*-py3-none-any\.whl')
   fetch "$wheel"
-  if has uv; then
-    UV_TOOL_BIN_DIR=$bin uv tool install --quiet --force --reinstall --python '>=3.10' "$work/$wheel"
-  elif has pipx; then
-    # pip would keep another build of the same version.
-    PIP_FORCE_REINSTALL=1 PIPX_BIN_DIR=$bin pipx install --force "$work/$wheel"
-  elif python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 10))' 2>/dev/null; then
-    python3 -m venv "$home/python"
-    "$home/python/bin/python" -m pip install --quiet --disable-pip-version-check --force-reinstall "$work/$wheel"
-    ln -sf "$home/python/bin/calx" "$home/python/bin/calx-compute" "$bin/"
+  if with_uv || with_pipx || with_venv; then
+    :
   elif [ "$(uname -s)" = Linux ]; then
-    say "this machine has no uv, pipx or Python 3.10 with venv, so it gets the Java program"
+    say "this machine has no working uv, pipx or Python 3.10 with venv, so it gets the Java program"
     install_program
   else
-    die "this needs uv, pipx or Python 3.10; install one, as with brew install uv, and run this again"
+    die "this needs a working uv, pipx or Python 3.10; install one, as with brew install uv, and run this again"
   fi
   settings=${XDG_CONFIG_HOME:-$HOME/.config}/calx
   (umask 077 && mkdir -p "$settings" && printf '%s\n' "$url" >"$settings/installed-from")

@@ -1,9 +1,11 @@
 """What a buyer sees between a job's end and the arrival of its outputs."""
 
+import contextlib
+import io
 import unittest
 from typing import Any, cast
 
-from calx import Client, Jobs
+from calx import Client, Jobs, _failures, arrays
 
 
 class _Uploading:
@@ -17,6 +19,13 @@ class _Uploading:
         return {"job": job, "offset": 0, "data": "", "is_delivering": self.is_delivering, "is_provider_away": False}
 
 
+class _WithoutOutputs:
+    """Answers both `get_job_runs` and `get_job` for an array of two failed jobs."""
+
+    def send(self, _: object) -> dict[str, Any]:
+        return {"jobs": [{"job_id": 2}, {"job_id": 1}], "job": {"state": "failed"}, "is_delivering": False}
+
+
 class JobsTest(unittest.TestCase):
     def test_the_wait_for_outputs_is_announced_before_it_begins(self) -> None:
         venue = _Uploading()
@@ -25,6 +34,22 @@ class JobsTest(unittest.TestCase):
         self.assertIn("waiting for its provider", str(next(items)))
         venue.is_delivering = False
         self.assertEqual(list(items), [{"job_id": 1, "state": "succeeded"}])
+
+    def test_a_job_without_outputs_does_not_stop_an_arrays_download(self) -> None:
+        said: list[str] = []
+        jobs = Jobs(cast("Client", _WithoutOutputs()), "")
+
+        self.assertEqual(arrays.fetch_all(jobs, 1, "results", False, said.append), 1)
+        self.assertIn("job 2 has no outputs", said[1])
+
+    def test_ctrl_c_says_how_to_end_the_job(self) -> None:
+        def interrupted() -> int:
+            with _failures.leaving("job 5", "job cancel 5"):
+                raise KeyboardInterrupt
+
+        with contextlib.redirect_stderr(io.StringIO()) as said:
+            self.assertEqual(_failures.report(interrupted, []), 130)
+        self.assertRegex(said.getvalue(), "billed.*calx job cancel 5")
 
 
 if __name__ == "__main__":

@@ -8,7 +8,18 @@ from collections.abc import Callable, Iterable
 from decimal import Decimal
 from typing import NoReturn
 
-from calx import _grammar, _ssh_files, _tenders, colleagues, disks, disputes, instance_commands, providers, serving
+from calx import (
+    _grammar,
+    _secrets,
+    _ssh_files,
+    _tenders,
+    colleagues,
+    disks,
+    disputes,
+    instance_commands,
+    providers,
+    serving,
+)
 
 _BY_NAME = ("logs", "autostop", "renew", "ssh", "ssh-config", "forward", "tunnel")
 _WITHOUT_JSON = ("logs", "check", "outputs", "bill", "ssh", "ssh-config", "forward", "cp", "tunnel")
@@ -130,12 +141,14 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     run("--secret", action="append", default=[], help="the NAME of a secret, or NAME=VALUE")
     run("--budget", type=instance_commands.amount, help="renew up to this cost (default without hours: a week's rent)")
     run("--array", "--num-jobs", action="append", default=[], help="so many jobs, or NAME=A,B for each combination")
+    run("--rerun-failed", type=int, metavar="ARRAY", help="run only this earlier array's failed and cancelled jobs")
     run("--wait", "--retry-until-up", action="store_true", help="wait for machines, at no cost, if none are free")
     run("--max-price", type=instance_commands.amount, help="highest price of a GPU-hour or core-hour")
     run("--detach", action="store_true", help="return once the job is submitted")
     add("logs", "print a job's output", "job")("--follow", "-f", action="store_true", help="stream until the job ends")
     outputs = add("outputs", "download or delete a job's outputs", "job")
     outputs("folder", nargs="?")
+    outputs("--array", action="store_true", help="those of the whole array that it starts, each in FOLDER/INDEX")
     outputs("--delete", action="store_true", help="then delete them at the venue and the provider")
     add("cancel", "cancel a job", "job")("--array", action="store_true", help="and all of the array that it starts")
     add("jobs", "list your latest jobs, or an array's, with their times and costs")("array", type=int, nargs="?")
@@ -159,7 +172,8 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     listing("--entries", action="store_true", help="show the lease's journal")
     add("release", "end a lease and its jobs", "lease")
     disputes.add_options(add("dispute", "dispute usage that is not yet paid, or the fee of a release", "lease"))
-    add("autostop", "release a lease, or stop an instance, after so many idle minutes; 0 keeps it", "lease", "minutes")
+    idle = "release a lease, or stop an instance, after so many idle minutes; 0 keeps it"
+    instance_commands.add_wait_for(add("autostop", idle, "lease", "minutes"))
     add("check", "repeat the benchmark on a lease", "lease")
     add("volumes", "list your volumes, as JSON")("--delete", help="delete this volume first")
     files = add("files", "show what you store at the venue, as JSON")
@@ -172,6 +186,7 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     forward("--local-port", type=int, help="the port on this machine")
     serving.add_commands(add)
     colleagues.add_commands(add)
+    _secrets.add_options(add("secrets", "list your stored secrets as JSON, after setting or deleting one"))
     add("cp", "copy to or from LEASE:PATH with scp")("paths", nargs="+", type=_ssh_files.mark_drive)
     add("tunnel", "join standard input and output to a lease's SSH server", "lease")
     _tenders.add_options(add("tender", "list, post or cancel tenders for firm contracts, as JSON"))

@@ -3,12 +3,13 @@
 import sys
 from importlib import metadata
 
-from calx import _arguments, _failures, _grammar, _java, compute
+from calx import _arguments, _failures, _grammar, _java, _trust, compute
 
 
 def main() -> int:
     """Runs the command line, and returns its exit code."""
     words = sys.argv[1:]
+    _trust.use_system_store()
     return _failures.report(lambda: _dispatch(words), words)
 
 

@@ -4,7 +4,8 @@ import re
 import sys
 import tarfile
 import traceback
-from collections.abc import Callable
+from collections.abc import Callable, Generator
+from contextlib import contextmanager
 
 from calx._grammar import UsageError
 from calx.errors import CalxError
@@ -26,6 +27,16 @@ def report(command: Callable[[], int], words: list[str]) -> int:
         # Another party's text must not steer the terminal.
         print("calx: " + re.sub(r"[\x00-\x1f\x7f-\x9f]", " ", _describe(error)), file=sys.stderr)
         return _USAGE if isinstance(error, UsageError) else _FAILED
+
+
+@contextmanager
+def leaving(what: str, ending: str) -> Generator[None, None, None]:
+    """Explains after Ctrl-C that a workload outlives the command that waits for it."""
+    try:
+        yield
+    except KeyboardInterrupt:
+        print(f"\ncalx: {what} goes on, and is billed while it runs; calx {ending} ends it", file=sys.stderr)
+        raise
 
 
 def _describe(error: Exception) -> str:

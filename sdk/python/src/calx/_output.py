@@ -11,7 +11,6 @@ _CONTROL = r"[\x00-\x1f\x7f-\x9f]"
 _TIME_FIELD = r"(.*(?:start|end|time|until|expires|created|due))_s"
 # A list that is not named here shows all of its fields.
 _COLUMNS = {
-    "prices": "model grade region provider simulated available price spot_price guaranteed_price",
     "leases": "lease_id state model gpus provider simulated end_s price billed cost_so_far",
 }
 # Their links and nested lists would not fit into a row.
@@ -28,6 +27,11 @@ def table(header: str, rows: Sequence[Sequence[str]]) -> str:
     cells = [header.split(","), *([re.sub(_CONTROL, " ", cell) for cell in row] for row in rows)]
     widths = [max(map(_width, column)) for column in zip(*cells, strict=True)]
     return "\n".join("  ".join(map(_pad, row, widths)).rstrip() for row in cells)
+
+
+def text(value: object) -> str:
+    """A value on one line."""
+    return _cell("", value)
 
 
 def _width(text: str) -> int:

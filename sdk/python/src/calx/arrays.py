@@ -3,10 +3,13 @@
 import time
 from collections.abc import Callable
 from decimal import Decimal
+from pathlib import Path
 
 from calx import _output
 from calx.api import grid
+from calx.errors import CalxError
 from calx.jobs import FINAL_STATES, Jobs
+from calx.retry import is_transient
 
 _POLL_S = 1
 
@@ -33,7 +36,9 @@ def table(runs: list[grid.JobRun]) -> list[str]:
     """Jobs with their times and costs, in aligned columns."""
     if not runs:
         return ["No jobs."]
-    lines = _output.table("JOB,NAME,STATE,EXIT,TIME,COST,VARIABLES", [_row(run) for run in runs]).split("\n")
+    lines = _output.table("JOB,NAME,STATE,EXIT,TIME,COST,VARIABLES,INDEX,RERUN", [_row(run) for run in runs]).split(
+        "\n"
+    )
     return [*lines, f"Cost so far: {sum((run['cost'] for run in runs), Decimal(0))}"]
 
 
@@ -41,8 +46,9 @@ def _row(run: grid.JobRun) -> list[str]:
     minutes, seconds = divmod(run["run_s"], 60)
     variables = " ".join(f"{name}={value}" for name, value in sorted(run["variables"].items()))
     duration = f"{minutes // 60}:{minutes % 60:02}:{seconds:02}"
+    links = [str(run.get("array_index", "-")), str(run.get("rerun_job_id", "-"))]
     exit_code = str(run.get("exit_code", "-"))
-    return [str(run["job_id"]), run["name"], run["state"], exit_code, duration, str(run["cost"]), variables]
+    return [str(run["job_id"]), run["name"], run["state"], exit_code, duration, str(run["cost"]), variables, *links]
 
 
 def follow(jobs: Jobs, array_id: int, say: Callable[[str], None]) -> int:
@@ -67,4 +73,37 @@ def follow(jobs: Jobs, array_id: int, say: Callable[[str], None]) -> int:
             say(f"outputs of job {run['job_id']}: {status['note']}")
         if status["job"]["state"] != "succeeded" or status["is_delivering"] or "message" in status["job"]:
             code = 1
+    if any(run["state"] != "succeeded" for run in runs):
+        say(f"calx job run FILE --rerun-failed {array_id} runs its failures again")
     return code
+
+
+def fetch_all(jobs: Jobs, array_id: int, folder: str | None, delete: bool, say: Callable[[str], None]) -> int:
+    """Calls `fetch` for the latest run of each job, with a folder named by its index. Returns 0 if none failed."""
+    code = 0
+    for position, run in enumerate(jobs.runs(array_id)):
+        index = run.get("array_index", position)
+        try:
+            fetch(jobs, run.get("rerun_job_id", run["job_id"]), folder and str(Path(folder, str(index))), delete, say)
+        except CalxError as error:
+            if type(error) is not CalxError and is_transient(error):
+                raise
+            say(f"index {index}: {error}")
+            code = 1
+    return code
+
+
+def fetch(jobs: Jobs, job_id: int, folder: str | None, delete: bool, say: Callable[[str], None]) -> None:
+    """Downloads a job's outputs, deletes them at the venue, or both."""
+    if folder:
+        status = jobs.outputs(job_id, folder)
+        if status["is_delivering"]:
+            say("these may be a checkpoint, or the outputs of an earlier attempt")
+        if "note" in status:
+            say(status["note"])
+        say(f"the outputs are in {folder}")
+        if status["is_delivering"] and (delete or "note" in status):
+            raise CalxError(f"more of job {job_id} waits at its provider; fetch it again later")
+    if delete:
+        jobs.delete_outputs(job_id)
+        say(f"the outputs of job {job_id} are deleted at the venue")

@@ -39,8 +39,8 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     share("id", help="its number or name")
     share("--off", action="store_true", help="make it private again, which also replaces its URLs' token")
     orphans = add("orphans", "list what removed people and ended keys have left behind, or keep or end it")
-    orphans("kind", nargs="?", help="job, lease, instance, service, order or bank_account")
-    orphans("id", nargs="?", help="as listed; by default all of the kind")
+    orphans("kind", nargs="?", help="job, lease, instance, service, order, open_orders or bank_account")
+    orphans("id", nargs="?", help="its id or name; by default all of the kind")
     orphans("--keep", action="store_true", help="let it go on")
     orphans("--end", action="store_true", help="cancel, release or delete it")
     orphans("--yes", "-y", action="store_true", help="do not ask")
@@ -55,9 +55,11 @@ def result(client: Client, options: argparse.Namespace, confirm: Callable[[str],
     if options.kind is None:
         things = _makers(client, "grid") + _makers(client, "identity")
         return {"orphans": [thing for thing in things if "waiting_since" in thing]}
-    if options.end:
+    if options.end and options.kind == "open_orders":
+        confirm("This cancels all of the account's open orders and withdrawal requests.")
+    elif options.end:
         confirm("This cancels jobs, releases leases for their fee, and deletes instances with their disks.")
-    service = "identity" if options.kind == "bank_account" else "grid"
+    service = "identity" if options.kind in ("bank_account", "open_orders") else "grid"
     decision = {"kind": options.kind, "id": options.id, "keep": options.keep}
     return client.send(Request[object](f"private/{service}.decide_orphans", decision))
 

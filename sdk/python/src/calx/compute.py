@@ -14,7 +14,10 @@ from typing import Any
 from calx import (
     _arguments,
     _failures,
+    _offers,
+    _secrets,
     _tenders,
+    _trust,
     arrays,
     colleagues,
     disks,
@@ -46,6 +49,7 @@ _NUMBER = r"[+-]?([0-9]+\.?[0-9]*|\.[0-9]+)([eE][+-]?[0-9]+)?"
 def main(arguments: list[str] | None = None, program: str = "calx-compute", name: str = "") -> int:
     """Runs a command with the stored login, or the key in `CLIENT_ID` and `CLIENT_SECRET`, and returns its exit code."""
     words = sys.argv[1:] if arguments is None else arguments
+    _trust.use_system_store()
     return _failures.report(lambda: _execute(words, program, name), words)
 
 
@@ -136,11 +140,13 @@ def _call(client: Client, options: argparse.Namespace) -> int:
         case "cancel":
             _say(arrays.describe(client.send(grid.cancel_job(job_id=options.job))))
         case "outputs":
-            _outputs(jobs, options)
+            return _outputs(jobs, options)
         case "tunnel":
             Ssh(options.url, options.lease, options.identity, options.job).connect(client)
         case "forward" | "urls" | "serve" | "services":
             return serving.call(client, options, _say, lambda what: _confirm(options, what))
+        case "prices" if not options.prints_json:
+            print(_offers.describe(client, options.model))
         case "whoami":
             _whoami(client, options)
         case "list" if options.leases_only and options.lease is None and not options.json:
@@ -158,6 +164,8 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             return colleagues.result(client, options, lambda what: _confirm(options, what))
         case "prices":
             return {"prices": client.send(grid.get_prices(model=options.model))}
+        case "secrets":
+            return _secrets.run(client, options)
         case "providers":
             return providers.run(client, options)
         case "tender":
@@ -183,11 +191,11 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             if fee := client.send(grid.get_lease(lease_id=options.lease))["release_fee"]:
                 _confirm(options, f"Releasing lease {options.lease} now costs a fee of {fee}.")
             return client.send(grid.release(lease_id=options.lease))
-        case "autostop" if isinstance(options.lease, str):
-            return client.send(grid.set_instance_autostop(name=options.lease, idle_minutes=options.minutes))
         case "autostop":
-            idle: dict[str, Any] = {"idle_minutes": options.minutes} if options.minutes else {}
-            return client.send(grid.set_autostop(lease_id=options.lease, **idle))
+            idle: dict[str, Any] = {"wait_for_work": instance_commands.waits_for_work(options)}
+            if isinstance(options.lease, str):
+                return client.send(grid.set_instance_autostop(name=options.lease, idle_minutes=options.minutes, **idle))
+            return client.send(grid.set_autostop(lease_id=options.lease, idle_minutes=options.minutes or None, **idle))
         case "files":
             return _storage(client, options.delete_uploads)
         case "volumes":
@@ -314,6 +322,7 @@ def _run(client: Client, jobs: Jobs, options: argparse.Namespace) -> int:
         renew=renew,
         budget=options.budget,
         array=options.array,
+        rerun_failed=options.rerun_failed,
         wait=options.wait,
         max_price=options.max_price,
         confirm_queue=confirm_queue,
@@ -327,11 +336,13 @@ def _run(client: Client, jobs: Jobs, options: argparse.Namespace) -> int:
         print(f"array {job_id} with the jobs {job_id} to {job_id + members - 1}", file=shown)
         if options.detach:
             return 0
-        code = arrays.follow(jobs, job_id, _say)
+        with _failures.leaving(f"array {job_id}", f"job cancel --array {job_id}"):
+            code = arrays.follow(jobs, job_id, _say)
         _print_jobs(jobs.runs(job_id, persist=True), options.json)
         return code
     print(f"job {job_id} " + (f"on lease {job['lease_id']}" if job["lease_id"] else "in the queue"), file=shown)
-    return 0 if options.detach else _logs(jobs, job_id, True)
+    with _failures.leaving(f"job {job_id}", f"job cancel {job_id}"):
+        return 0 if options.detach else _logs(jobs, job_id, True)
 
 
 def _logs(jobs: Jobs, job_id: int, follow: bool) -> int:
@@ -354,21 +365,13 @@ def _logs(jobs: Jobs, job_id: int, follow: bool) -> int:
     return code or int(follow and (status["is_delivering"] or "message" in status["job"]))
 
 
-def _outputs(jobs: Jobs, options: argparse.Namespace) -> None:
+def _outputs(jobs: Jobs, options: argparse.Namespace) -> int:
     if not options.folder and not options.delete:
         raise CalxError("give a folder, --delete, or both")
-    if options.folder:
-        status = jobs.outputs(options.job, options.folder)
-        if status["is_delivering"]:
-            _say("these may be a checkpoint, or the outputs of an earlier attempt")
-        if "note" in status:
-            _say(status["note"])
-        _say(f"the outputs are in {options.folder}")
-        if status["is_delivering"] and (options.delete or "note" in status):
-            raise CalxError(f"more of job {options.job} waits at its provider; fetch it again later")
-    if options.delete:
-        jobs.delete_outputs(options.job)
-        _say(f"the outputs of job {options.job} are deleted at the venue")
+    if options.array:
+        return arrays.fetch_all(jobs, options.job, options.folder, options.delete, _say)
+    arrays.fetch(jobs, options.job, options.folder, options.delete, _say)
+    return 0
 
 
 def _say(text: str) -> None:

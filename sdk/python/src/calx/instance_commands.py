@@ -6,9 +6,11 @@ import os
 import re
 import sys
 from collections.abc import Callable, Sequence
+from contextlib import ExitStack
 from decimal import Decimal, InvalidOperation
 from typing import Any
 
+from calx._failures import leaving
 from calx._output import table
 from calx.api import grid
 from calx.client import Client
@@ -19,7 +21,7 @@ from calx.renting import allow
 COMMANDS = ("start", "stop", "delete", "instances", "templates", "renew")
 NEEDS_HELP = "what the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper"
 _GONE = ("failed", "expired", "deleted")
-_SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "volumes", "budget", "idle_minutes"]
+_SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "budget", "idle_minutes"]
 
 
 def target(text: str) -> int | str:
@@ -42,6 +44,16 @@ def amount(text: str) -> Decimal:
     raise ValueError(text)
 
 
+def add_wait_for(add: Callable[..., argparse.Action]) -> None:
+    """Declares the option that chooses what autostop waits for."""
+    add("--wait-for", type=str.lower, choices=("connections", "work"), help="whether autostop also waits for work")
+
+
+def waits_for_work(options: argparse.Namespace) -> bool | None:
+    """The value of `--wait-for`; None leaves the setting as it is."""
+    return None if options.wait_for is None else bool(options.wait_for == "work")
+
+
 def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     """Declares the commands with the function that adds one."""
     start = add("start", "show the price, ask, and create an instance, or start it again with its disk")
@@ -60,6 +72,8 @@ def add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     start("--volume", action="append", dest="volumes", help="NAME:PATH or NAME:PATH:ro")
     start("--env", action="append", default=[], help="NAME=VALUE, or the NAME of a secret")
     start("--autostop", type=int, dest="idle_minutes", help="stop it after so many minutes without a connection")
+    add_wait_for(start)
+    start("--stored-secret", action="append", dest="stored_secrets", help="a secret from calx secret list, or none")
     start("--wait", action="store_true", help="if the machines are taken or offline, start as soon as they are free")
     start("--files-only", action="store_true", help="start it for an hour without GPUs, to get at its files")
     start("--detach", action="store_true", help="return before it runs")
@@ -97,14 +111,7 @@ def _result(
         confirm([f"This gives up the hours that were added to {options.name}, for a fee of {_money(fee)}."])
     match options.command:
         case "start":
-            view = instances.start(
-                options.name,
-                max_price=options.max_price,
-                wait=options.wait,
-                detach=options.detach,
-                confirm=lambda quote: confirm(describe_quote(options.name, quote, _currency(client))),
-                **_spec(options),
-            )
+            view = _start(client, options, confirm)
         case "stop":
             if options.keep_days is not None:
                 total = _money(instances.get(options.name)["disk_per_day"] * options.keep_days)
@@ -130,6 +137,24 @@ def _result(
             views = client.send(grid.get_instances())
             return {"instances": views}, _tabulate(views) if views else "No instances."
     return view, _tabulate([view])
+
+
+def _start(client: Client, options: argparse.Namespace, confirm: Callable[[Sequence[str]], bool]) -> grid.InstanceView:
+    with ExitStack() as confirmed:
+
+        def ask(quote: grid.InstanceQuote) -> bool:
+            answer = confirm(describe_quote(options.name, quote, _currency(client)))
+            confirmed.enter_context(leaving(options.name, f"instance stop {options.name}"))
+            return answer
+
+        return _instances(client).start(
+            options.name,
+            max_price=options.max_price,
+            wait=options.wait,
+            detach=options.detach,
+            confirm=ask,
+            **_spec(options),
+        )
 
 
 def _instances(client: Client) -> Instances:
@@ -178,6 +203,9 @@ def _spec(options: argparse.Namespace) -> dict[str, Any]:
             raise CalxError(f"--env {name}: this shell has no such variable; export it first")
     spec["env"] = dict(variable.split("=", 1) for variable in options.env if "=" in variable)
     spec["secrets"] = {name: os.environ[name] for name in names}
+    for listed in ("volumes", "stored_secrets"):
+        spec[listed] = [] if vars(options)[listed] == ["none"] else vars(options)[listed]
+    spec["wait_for_work"] = waits_for_work(options)
     spec["files_only"] = options.files_only
     return {name: value for name, value in spec.items() if value is not None}
 

@@ -55,6 +55,7 @@ class Jobs:
         renew: Callable[[grid.RenewalTerms], bool] | None = None,
         budget: Decimal | None = None,
         array: Sequence[str] = (),
+        rerun_failed: int | None = None,
         wait: bool = False,
         max_price: Decimal | None = None,
         confirm_queue: Callable[[grid.BatchPlan], bool] = lambda _: True,
@@ -65,12 +66,14 @@ class Jobs:
         With `budget`, or with `renew` for a file without hours, its lease renews. `renew` sees the terms first.
         `array` is a number of jobs, or items such as `LR=0.1,0.01`; the result is then the first job. For jobs that
         wait, `confirm_queue` is asked in place of `confirm`. `say` learns what is not sent, and why a job would wait.
+        `rerun_failed` names an earlier array, whose failed and cancelled jobs replace those of the file.
         """
         path = Path(file)
         given = {"lease_id": lease_id, "hours": hours, "env": dict(env or {}), "secrets": dict(secrets or {})}
         task: dict[str, Any] = {name: value for name, value in given.items() if value is not None}
         task["file"] = job_text(path)
         extras: dict[str, Any] = {"array": list(array) or None, "may_wait": wait or None, "max_price": max_price}
+        extras["rerun_failed"] = rerun_failed
         batch = task | {name: value for name, value in extras.items() if value is not None}
         plan, is_older_venue = self._plan(batch, task, budget)
         chosen, home = local_files(path, plan)

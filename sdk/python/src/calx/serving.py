@@ -7,6 +7,7 @@ import sys
 from collections.abc import Callable
 from typing import Any
 
+from calx._failures import leaving
 from calx._output import show
 from calx.api import grid
 from calx.client import Client
@@ -86,8 +87,12 @@ def _serve(
         say=say,
     )
     show({"service": started, "endpoints": services.endpoints(started["name"])}, options.prints_json)
-    if options.detach:
-        return
+    if not options.detach:
+        with leaving(started["name"], f"model delete {started['name']}"):
+            _await_ready(services, started, say)
+
+
+def _await_ready(services: Services, started: grid.ServiceView, say: Callable[[str], None]) -> None:
     said = {""}
     for service in services.watch(started):
         lines = [service.get("message", "")] + [

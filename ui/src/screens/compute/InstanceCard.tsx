@@ -132,9 +132,27 @@ function Actions({ instance, currency }: Props) {
           onSubmit={({ price }) => call('accept_price', { lease_id, max_price: Number(price) })}
         />
       )}
+      {hasDisk(instance) && <Autostop instance={instance} />}
       <Share kind="instance" id={name} />
       <Ask label={i.delete} description={i.askDelete(name) + fee} onSubmit={remove} />
     </>
+  );
+}
+
+function Autostop({ instance }: { instance: Instance }) {
+  const { i, call } = useGrid();
+  const { name, idle_minutes, wait_for_work } = instance;
+  return (
+    <Ask
+      label={i.autostop}
+      fields={[
+        { name: 'minutes', label: i.idleMinutes, number: 'whole', defaultValue: idle_minutes, wide: true },
+        { name: 'work', label: i.waitForWork, type: 'checkbox', required: false, defaultChecked: wait_for_work },
+      ]}
+      onSubmit={({ minutes, work }) =>
+        call('set_instance_autostop', { name, idle_minutes: Number(minutes), wait_for_work: work !== '' })
+      }
+    />
   );
 }
 

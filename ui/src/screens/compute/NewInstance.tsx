@@ -81,6 +81,7 @@ export function NewInstance({ offers, templates, taken, currency }: Props) {
   const budget = text('budget').trim() ? readDecimal(text('budget')) : undefined;
   const env = Object.fromEntries(variables.map(([name]) => [name, text(`env.${name}`)]));
   const volumes = text('volumes').match(/[^\s,]+/g) ?? undefined;
+  const secrets = text('secrets').match(/[^\s,]+/g) ?? undefined;
   const image = text('image').trim() || undefined;
   const needs = readNeeds(text('needs'));
   const ports = text('ports')
@@ -92,7 +93,18 @@ export function NewInstance({ offers, templates, taken, currency }: Props) {
     [...Object.values(required), ...(ports ?? [])].every(Boolean) && budget !== null && Boolean(image ?? template);
   const spec =
     isComplete && !isTaken
-      ? { ...required, template: template?.name, image, needs, budget, env, volumes, ports, command }
+      ? {
+          ...required,
+          template: template?.name,
+          image,
+          needs,
+          budget,
+          env,
+          volumes,
+          ports,
+          command,
+          stored_secrets: secrets,
+        }
       : null;
   const { value: quote, error } = usePolled<InstanceQuote>('private/grid.get_instance_quote', spec);
 
@@ -139,6 +151,7 @@ export function NewInstance({ offers, templates, taken, currency }: Props) {
           { ...field('days', i.keepDays), inputMode: 'numeric', folded: true },
           { ...field('needs', needsTexts.label), hint: needsTexts.hint, folded: true, wide: true },
           { ...field('volumes', i.volumes), hint: i.volumesHint, folded: true, wide: true },
+          { ...field('secrets', i.secrets), hint: i.secretsHint, folded: true, wide: true },
           { ...field('budget', i.budget), hint: i.budgetHint, folded: true, wide: true },
         ]}
         submit={quote?.obstacle ? i.wait : i.startNamed(required.name)}

@@ -119,7 +119,7 @@ const en = {
     join: 'Join it to your account',
     name: 'Cluster name',
     ownKernel:
-      'Give each tenant its own kernel, as some buyers require. This needs socat and gVisor’s runsc, 20240729 or later.',
+      'Give each tenant its own kernel, as some buyers require. This needs socat and a current release of gVisor’s runsc.',
     takeRole: 'This needs the provider role, which you can take as an admin.',
     become: 'Become a provider',
     needsRole: 'This needs the provider role. Ask your account’s admin for it.',
@@ -266,7 +266,7 @@ const zh: typeof en = {
     scanNote: '未通过的检查会给出解决办法。此步骤无需账户。',
     join: '加入您的账户',
     name: '集群名称',
-    ownKernel: '为每个租户提供独立内核，部分买方有此要求。需要 socat 和 gVisor 的 runsc（20240729 或更新版本）。',
+    ownKernel: '为每个租户提供独立内核，部分买方有此要求。需要 socat 和 最新版 gVisor 的 runsc。',
     takeRole: '此操作需要供应商角色，您作为管理员可以自行添加。',
     become: '成为供应商',
     needsRole: '此操作需要供应商角色，请向账户管理员申请。',

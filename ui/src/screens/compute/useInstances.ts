@@ -46,6 +46,8 @@ export interface Instance extends Terms {
   message?: string;
   startup?: 'pending' | 'overdue';
   files_only: boolean;
+  idle_minutes?: number;
+  wait_for_work?: boolean;
   lease_id?: number;
   job_id?: number;
   ports: number[];

@@ -3,6 +3,7 @@ import { Page, SignInFirst } from '../../kit';
 import { GridPage } from '../../screens/compute/GridPage';
 import { SavedFolders } from '../../screens/compute/SavedFolders';
 import { StoredFiles } from '../../screens/compute/StoredFiles';
+import { StoredSecrets } from '../../screens/compute/StoredSecrets';
 import type { Info } from '../../screens/compute/types';
 import { useGrid } from '../../screens/compute/useGrid';
 import { useRoute } from '../useRoute';
@@ -47,6 +48,7 @@ function OpenPage(info: Info) {
       <Page {...texts.storage}>
         <SavedFolders />
         <StoredFiles />
+        <StoredSecrets />
       </Page>
     );
   if (page !== 'now' && page !== 'period' && page !== 'months') return <Overview {...info} />;

@@ -45,7 +45,7 @@ final class ColleagueCommands {
                 index = "1",
                 arity = "0..1",
                 paramLabel = "ID",
-                description = "As listed (default: all of the kind).")
+                description = "Its id or name (default: all of the kind).")
         private String id;
 
         @Option(names = "--keep", description = "Let it go on.")

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Instancing;
-import org.calx.grid.api.Tasks;
 import org.calx.grid.api.internal.Publishing.OpenPort;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.PortForward;
@@ -45,6 +44,12 @@ final class RunningCommands {
                 paramLabel = "N|NAME=A,B",
                 description = "Run so many jobs, or one for each combination of these variables' values.")
         private List<String> array = new ArrayList<>();
+
+        @Option(
+                names = "--rerun-failed",
+                paramLabel = "ARRAY",
+                description = "Run only the failed and cancelled jobs of this earlier array.")
+        private Long rerunFailed;
 
         @Option(
                 names = {"--wait", "--retry-until-up"},
@@ -92,6 +97,7 @@ final class RunningCommands {
                 }
             }
             exitCode = jobs().withBudget(Optional.ofNullable(budget))
+                    .withRerun(Optional.ofNullable(rerunFailed))
                     .withBatch(array, mayWait, Optional.ofNullable(maxPrice))
                     .run(
                             file,
@@ -115,12 +121,19 @@ final class RunningCommands {
         @Option(names = "--delete", description = "Delete them at the venue, after the download if there is one.")
         private boolean delete;
 
+        @Option(names = "--array", description = "Those of the whole array that the job starts, each in FOLDER/INDEX.")
+        private boolean isArray;
+
         @Override
         void run() {
             if (folder == null && !delete) {
                 throw new UserError(ExitCode.USAGE, "give a folder, --delete, or both");
             }
-            jobs().outputs(job, Optional.ofNullable(folder), delete);
+            if (isArray) {
+                exitCode = jobs().arrayOutputs(job, Optional.ofNullable(folder), delete);
+            } else {
+                jobs().outputs(job, Optional.ofNullable(folder), delete);
+            }
         }
     }
 
@@ -357,29 +370,6 @@ final class RunningCommands {
         @Override
         void run() {
             jobs().volumes(Optional.ofNullable(deleted));
-        }
-    }
-
-    @Command(
-            name = "autostop",
-            description = "Release an idle lease for the usual fee, or stop an idle instance and keep its disk.")
-    static final class AutostopCommand extends GridCall {
-        @Parameters(index = "0", paramLabel = "LEASE", description = "The lease's number, or an instance's name.")
-        private String lease;
-
-        @Parameters(index = "1", paramLabel = "MINUTES", description = "How long it may be idle; 0 to keep it.")
-        private int minutes;
-
-        @Override
-        void run() {
-            if (StartCommands.isName(lease)) {
-                instances().autostop(lease, minutes);
-                return;
-            }
-            buyer().act(
-                            "set_autostop",
-                            new Tasks.Autostop(
-                                    leaseOf(lease), Optional.of(minutes).filter(given -> given != 0)));
         }
     }
 

@@ -111,6 +111,18 @@ final class StartCommands {
                 description = "Stop it after this long without a connection; 0 for never.")
         private Integer idleMinutes;
 
+        @Option(
+                names = "--wait-for",
+                paramLabel = "WHAT",
+                description = "What autostop waits for: 'connections' (at first), or also running 'work'.")
+        private AutostopCommand.WaitFor waitFor;
+
+        @Option(
+                names = "--stored-secret",
+                paramLabel = "NAME",
+                description = "A secret from calx secret list; none for no stored secrets.")
+        private List<String> storedSecrets;
+
         @Option(names = "--wait", description = "If the machines are taken or offline, start as soon as they are free.")
         private boolean isWaiting;
 
@@ -158,16 +170,22 @@ final class StartCommands {
                     Optional.ofNullable(budget),
                     Optional.ofNullable(idleMinutes),
                     isFilesOnly);
-            Optional<List<String>> mounts = Optional.ofNullable(List.of("none").equals(volumes) ? List.of() : volumes);
+
             instances()
                     .start(
                             new Disks.InstanceSpec(
                                     spec,
-                                    mounts,
-                                    Optional.ofNullable(List.of("none").equals(needs) ? List.of() : needs)),
+                                    listed(volumes),
+                                    listed(needs),
+                                    listed(storedSecrets),
+                                    Optional.ofNullable(waitFor).map(AutostopCommand.WaitFor.WORK::equals)),
                             Optional.ofNullable(maxPrice),
                             isWaiting,
                             isDetached);
+        }
+
+        private static Optional<List<String>> listed(List<String> given) {
+            return Optional.ofNullable(List.of("none").equals(given) ? List.of() : given);
         }
     }
 

@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.net.InetAddress;
@@ -17,148 +15,35 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
-import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.api.Running.JobPage;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.SshCommands;
-import org.calx.grid.cli.Terminal;
 import org.calx.grid.client.BuyerClient;
-import org.calx.grid.client.DataLink;
 import org.calx.grid.client.HttpRpc;
-import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.JobState;
-import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
-import org.calx.provider.agent.Provider;
-import org.calx.provider.agent.RunningAgent;
-import org.calx.provider.agent.Site;
-import org.calx.provider.engine.local.Machine;
-import org.calx.provider.grade.Measurement;
-import org.calx.service.method.ApiJson;
-import org.calx.service.method.NoParams;
 import org.calx.testkit.process.LocalRegistry;
 import org.calx.testkit.process.Poll;
-import org.calx.testkit.venue.InProcessVenue;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 /** A buyer's commands on a venue of {@code calx up}, whose only provider sells a core of this machine. */
-class RentedCoreTest {
-    private static final BigDecimal PRICE = new BigDecimal("3.60");
-
-    @TempDir
-    static Path shared;
-
-    private static InProcessVenue venue;
-    private static LocalRegistry registry;
-    private static RunningAgent agent;
-    private static HttpRpc rpc;
-    private static BuyerClient buyer;
-
-    @TempDir
-    Path home;
-
-    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
-    private final AtomicLong uploadedBytes = new AtomicLong();
-
-    @BeforeAll
-    static void offerACore() throws IOException {
-        assumeTrue(
-                Machine.isRoot() && Tools.system().find("bwrap").isPresent(),
-                "this machine cannot isolate tenants: it needs root, and: apt-get install bubblewrap");
-        registry = new LocalRegistry();
-        Path registries = Files.writeString(
-                shared.resolve("registries.conf"),
-                "[[registry]]\nlocation = \"" + registry.host() + "\"\ninsecure = true\n");
-        Provider provider = new Provider(
-                Tools.system().with("CONTAINERS_REGISTRIES_CONF", registries.toString()), shared.resolve("agent"));
-        for (Check check : provider.scan(Site.local(1))) {
-            assumeTrue(check.status() != Check.Status.FAIL, "this machine cannot isolate tenants: " + check.toText());
-        }
-        venue = InProcessVenue.create(shared.resolve("venue"));
-        rpc = account("buyer");
-        buyer = new BuyerClient(rpc, Poll::idleSlowly);
-        Disk.save(
-                Disk.folder(provider.folder(), "rwx------").resolve("grade.json"),
-                new Measurement(0.02, 12, null, Instant.now().getEpochSecond()));
-        try (HttpRpc seller = account("seller")) {
-            Poll.slowlyUntil("the market answers", () -> succeeds(buyer::info));
-            String token = new BuyerClient(seller, Poll::idleSlowly)
-                    .call("create_join_token", new NoParams(), JsonNode.class)
-                    .path("token")
-                    .asString();
-            provider.join(venue.url(), token, Site.local(1), new Provider.Listing("here", "DE", "none", false));
-        }
-        provider.setPrice(new Enrolment.Price(Enrolment.CPU, PRICE, false, Optional.empty(), 0));
-        agent = provider.start(true);
-    }
-
-    private static HttpRpc account(String name) {
-        int account = ApiJson.MAPPER
-                .readTree(venue.operate("account", "open", "--name", name, "--json"))
-                .path("account")
-                .asInt();
-        venue.operate("deposit", "--account", account, "--amount", 1_000);
-        JsonNode key = ApiJson.MAPPER.readTree(
-                venue.operate("key", "create", "--account", account, "--scopes", "read,trade,provider", "--json"));
-        HttpRpc client = new HttpRpc(
-                venue.url(),
-                key.path("client_id").asString(),
-                key.path("client_secret").asString());
-        Poll.slowlyUntil(
-                "the key works",
-                () -> succeeds(() -> client.list("private/calx.get_holds", new NoParams(), JsonNode.class)));
-        return client;
-    }
-
-    private static boolean succeeds(Runnable call) {
-        try {
-            call.run();
-            return true;
-        } catch (RpcException notYet) {
-            return false;
-        }
-    }
-
-    @BeforeEach
-    void awaitTheCore() {
-        Poll.slowlyUntil(
-                "the core is free",
-                () -> succeeds(() -> buyer.quote(Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.SPOT))));
-    }
-
-    @AfterAll
-    static void close() throws Exception {
-        for (AutoCloseable each : new AutoCloseable[] {agent, rpc, venue, registry}) {
-            if (each != null) {
-                each.close();
-            }
-        }
-    }
-
+class RentedCoreTest extends RentedCoreTestBase {
     @Test
     void aLargePieceWithAnOldTicketIsRejectedSoThatItsSenderGetsANewOne() {
         assertThat(rpc.exchange("pieces/" + "0".repeat(64), "expired", new byte[8 << 20])
@@ -209,6 +94,32 @@ class RentedCoreTest {
                 .as("the unchanged data is not sent again")
                 .isLessThan(1 << 20);
         assertThat(err.toString(UTF_8)).contains("the job left no model");
+    }
+
+    @Test
+    void aSweepRetriesRerunsItsFailureAndIsFetchedAtOnce() throws IOException {
+        buyer.call("set_secret", Map.of("variable", "STORED", "value", "hf_stored"), JsonNode.class);
+        String file = """
+        resources: {cores: 1, hours: 1}
+        array: {RUNS: [1, 3]}
+        secrets: [STORED]
+        outputs: [runs]
+        command: echo ${#STORED} >>runs; test $(wc -l <runs) = $RUNS
+        """;
+        assertThat(run(file, Map.of())).as("%s", err).isOne();
+        long array = lastJob() - 1;
+
+        Path patient = Files.writeString(home.resolve("job.yaml"), file + "retries: 2");
+        JobCommands.Options options =
+                new JobCommands.Options(Optional.empty(), Optional.empty(), List.of(), Map.of(), false);
+        assertThat(commands().withRerun(Optional.of(array)).run(patient, options))
+                .as("%s", err)
+                .isZero();
+
+        assertThat(commands().arrayOutputs(array, Optional.of(home.resolve("all")), false))
+                .isZero();
+        assertThat(home.resolve("all/0/runs")).hasContent("9");
+        assertThat(home.resolve("all/1/runs")).hasContent("9\n9\n9");
     }
 
     @Test
@@ -300,39 +211,6 @@ class RentedCoreTest {
         assertThat(rpc.exchange("pieces/" + "0".repeat(64), "1.folders.true.9999999999.00", null)
                         .status())
                 .isEqualTo(403);
-    }
-
-    private int run(String file, Map<String, String> environment, String... env) throws IOException {
-        out.reset();
-        return commands()
-                .run(
-                        Files.writeString(home.resolve("job.yaml"), file),
-                        new JobCommands.Options(Optional.empty(), Optional.empty(), List.of(env), environment, false));
-    }
-
-    private JobCommands commands() {
-        DataLink counting = (path, ticket, body) -> {
-            uploadedBytes.addAndGet(body == null ? 0 : body.length);
-            return rpc.exchange(path, ticket, body);
-        };
-        return new JobCommands(
-                rpc,
-                counting,
-                Poll::idleSlowly,
-                new Terminal(new PrintStream(out), new PrintStream(err), InputStream.nullInputStream(), false, true));
-    }
-
-    private static long lastJob() {
-        return buyer.call("get_jobs", new Paging(1, Optional.empty()), JobPage.class)
-                .jobs()
-                .getFirst()
-                .jobId();
-    }
-
-    private static String log(long job) {
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        buyer.logs(job, false, log::writeBytes);
-        return log.toString(UTF_8);
     }
 
     @Test

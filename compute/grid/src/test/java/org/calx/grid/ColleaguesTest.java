@@ -227,6 +227,9 @@ class ColleaguesTest extends RelayTestBase {
                 .containsPattern("job +" + queued + " .* 7 +-")
                 .contains("1 H100");
 
+        assertThatThrownBy(() -> commands.decide("job", Optional.of("job"), false))
+                .hasMessageContaining("several");
+        commands.decide("lease", Optional.of("1 H100"), true);
         commands.decide("job", Optional.of(Long.toString(queued)), true);
         commands.decide("job", Optional.empty(), false);
         assertThat(sync().toString()).contains("train").doesNotContain("serve");

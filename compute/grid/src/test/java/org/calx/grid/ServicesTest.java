@@ -41,6 +41,7 @@ import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** Replicas behind one URL. The market runs on a virtual clock, and health checks on real connections. */
 class ServicesTest extends RelayTestBase {
@@ -125,6 +126,21 @@ class ServicesTest extends RelayTestBase {
         return market.call(ALICE, "get_job", new JobId(jobId), JobStatus.class)
                 .job()
                 .leaseId();
+    }
+
+    @Test
+    void aReplacementKeepsTheStoredSecretThatItsModelWasServedWith() {
+        market.call(ALICE, "set_secret", Map.of("variable", "TOKEN", "value", "hf_1"), JsonNode.class);
+        long first = serve("secrets: [TOKEN]\n" + FILE + PROBE, Optional.empty())
+                .replicas()
+                .getFirst()
+                .jobId();
+        market.call(ALICE, "delete_secret", Map.of("variable", "TOKEN"), JsonNode.class);
+        market.call(ALICE, "cancel_job", new JobId(first), JsonNode.class);
+
+        until("another is ready", service -> ready(service).size() == 1);
+
+        assertThat(sync().update().plan().orElseThrow().jobs().getFirst().env()).containsEntry("TOKEN", "hf_1");
     }
 
     @Test

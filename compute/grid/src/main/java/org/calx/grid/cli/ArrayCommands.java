@@ -31,6 +31,13 @@ public record ArrayCommands(BuyerClient client, Runnable pause, Terminal termina
         print(client.call("get_job_runs", new GetJobRuns(arrayId, LATEST), JobRunPage.class));
     }
 
+    /** An array's jobs, oldest first. */
+    List<JobRun> runs(long arrayId) {
+        return client.call("get_job_runs", new GetJobRuns(Optional.of(arrayId), LATEST), JobRunPage.class)
+                .jobs()
+                .reversed();
+    }
+
     /** Cancels an array's jobs. */
     public void cancel(long arrayId) {
         print(client.call("cancel_array", new ArrayId(arrayId), JobRunPage.class));
@@ -71,6 +78,9 @@ public record ArrayCommands(BuyerClient client, Runnable pause, Terminal termina
                 boolean isDelivered =
                         jobs.stream().map(job -> isDelivered(job.jobId())).reduce(true, Boolean::logicalAnd);
                 print(poll(arrayId));
+                if (jobs.stream().anyMatch(job -> job.state() != JobState.SUCCEEDED)) {
+                    terminal.err().println("calx job run FILE --rerun-failed " + arrayId + " runs its failures again");
+                }
                 return isDelivered ? ExitCode.OK : ExitCode.FAILED;
             }
             for (int i = 0; i < PAUSES_PER_POLL; i++) {
@@ -107,7 +117,8 @@ public record ArrayCommands(BuyerClient client, Runnable pause, Terminal termina
                 Map.of("jobs", runs),
                 () -> runs.isEmpty()
                         ? "No jobs."
-                        : Terminal.table("JOB,NAME,STATE,EXIT,TIME,COST,VARIABLES", runs, ArrayCommands::row)
+                        : Terminal.table(
+                                        "JOB,NAME,STATE,EXIT,TIME,COST,VARIABLES,INDEX,RERUN", runs, ArrayCommands::row)
                                 + "\nCost so far: " + Terminal.text(total));
     }
 
@@ -121,6 +132,8 @@ public record ArrayCommands(BuyerClient client, Runnable pause, Terminal termina
                 "%d:%02d:%02d".formatted(time.toHours(), time.toMinutesPart(), time.toSecondsPart()),
                 run.cost(),
                 new TreeMap<>(run.variables())
-                        .entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")));
+                        .entrySet().stream().map(Object::toString).collect(Collectors.joining(" ")),
+                run.arrayIndex(),
+                run.rerunJobId());
     }
 }

@@ -38,6 +38,7 @@ record BatchRun(BuyerClient client, Batch batch, BatchPlan plan, boolean isOlder
         } catch (RpcException e) {
             if (!e.isUnknownMethod()
                     || batch.array().isPresent()
+                    || batch.rerunFailed().isPresent()
                     || batch.mayWait()
                     || batch.maxPrice().isPresent()) {
                 throw e;
@@ -92,7 +93,12 @@ record BatchRun(BuyerClient client, Batch batch, BatchPlan plan, boolean isOlder
                         new RunBatch(
                                 requestId,
                                 new Batch(
-                                        batch.task(), batch.array(), batch.mayWait(), batch.maxPrice(), plan.budget()),
+                                        batch.task(),
+                                        batch.array(),
+                                        batch.mayWait(),
+                                        batch.maxPrice(),
+                                        plan.budget(),
+                                        batch.rerunFailed()),
                                 plan.maxTotal(),
                                 archive,
                                 zip),

@@ -36,6 +36,7 @@ import org.calx.grid.api.internal.HoldRejection;
 import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.autostop.Idling;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.service.method.NoParams;
@@ -66,7 +67,7 @@ public final class InstanceCommands {
      * @param isDetached whether to return before it runs
      */
     public void start(InstanceSpec spec, Optional<BigDecimal> maxPrice, boolean isWaiting, boolean isDetached) {
-        start(new Disks.InstanceSpec(spec, Optional.empty(), Optional.empty()), maxPrice, isWaiting, isDetached);
+        start(new Disks.InstanceSpec(spec), maxPrice, isWaiting, isDetached);
     }
 
     /** The same with volumes. */
@@ -89,6 +90,9 @@ public final class InstanceCommands {
                                 .orElse("")
                         + CommissionNote.of(rpc),
                 "Start?");
+        if (!isDetached) {
+            terminal.err().println("it goes on if you interrupt this, until calx instance stop " + spec.name());
+        }
         InstanceView view;
         int round = 0;
         do {
@@ -100,10 +104,7 @@ public final class InstanceCommands {
                     Optional.of(quote.diskPerDay()),
                     isWaiting);
             view = await(
-                    client.call(
-                            "start_instance",
-                            new Disks.StartInstance(request, wanted.volumes(), wanted.needs()),
-                            InstanceView.class),
+                    client.call("start_instance", wanted.toStart(request), InstanceView.class),
                     each -> isDetached && !isPending(each));
         } while (!isUp(view) && lacksAllowance(view) && ++round < MAX_ALLOWANCE_ROUNDS);
         StartWait wait = new StartWait(client, pause, terminal);
@@ -252,8 +253,15 @@ public final class InstanceCommands {
 
     /** Sets after how many idle minutes an instance stops; 0 for never. */
     public void autostop(String name, int minutes) {
-        InstanceView view =
-                client.call("set_instance_autostop", new InstanceAutostop(name, minutes), InstanceView.class);
+        autostop(name, minutes, Optional.empty());
+    }
+
+    /** Sets after how many idle minutes an instance stops, and whether running work counts as use. */
+    public void autostop(String name, int minutes, Optional<Boolean> waitsForWork) {
+        InstanceView view = client.call(
+                "set_instance_autostop",
+                new Idling.InstanceAutostop(new InstanceAutostop(name, minutes), waitsForWork),
+                InstanceView.class);
         terminal.result(
                 view,
                 () -> minutes == 0

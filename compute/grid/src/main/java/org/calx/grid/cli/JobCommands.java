@@ -22,6 +22,7 @@ import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.BatchPlan;
+import org.calx.grid.api.internal.Batching.JobRun;
 import org.calx.grid.api.internal.Storage.StorageView;
 import org.calx.grid.api.internal.WholePrice.Purchase;
 import org.calx.grid.api.internal.WholePrice.PurchaseKind;
@@ -46,6 +47,7 @@ public final class JobCommands {
     private Optional<BigDecimal> budget = Optional.empty();
     private List<String> array = List.of();
     private boolean mayWait;
+    private Optional<Long> rerunFailed = Optional.empty();
     private Optional<BigDecimal> maxPrice = Optional.empty();
 
     /** @param pause waits between two polls */
@@ -89,10 +91,21 @@ public final class JobCommands {
         return this;
     }
 
+    /** Limits {@link #run} to the failed and cancelled jobs of an earlier array. */
+    public JobCommands withRerun(Optional<Long> arrayId) {
+        rerunFailed = arrayId;
+        return this;
+    }
+
     /** Submits a job or an array, and unless detached follows it. @return as {@link Buyer#logs}; for an array 0 if all jobs succeeded */
     public int run(Path file, Options options) {
         Batch batch = new Batch(
-                task(file, options), Optional.of(array).filter(items -> !items.isEmpty()), mayWait, maxPrice, budget);
+                task(file, options),
+                Optional.of(array).filter(items -> !items.isEmpty()),
+                mayWait,
+                maxPrice,
+                budget,
+                rerunFailed);
         BatchRun run = BatchRun.plan(client, file, batch);
         BatchPlan plan = run.plan();
         plan.notes().forEach(note -> terminal.err().println(Terminal.text(note)));
@@ -216,6 +229,49 @@ public final class JobCommands {
 
     /** Unpacks a job's outputs into a folder, once its provider has sent them. @param delete whether the venue then deletes them */
     public void outputs(long jobId, Optional<Path> folder, boolean delete) {
+        JobStatus status = fetch(jobId, folder, delete);
+        terminal.result(
+                Map.of(
+                        "job_id",
+                        jobId,
+                        "bytes",
+                        status.outputs().map(Outputs::bytes).orElse(0L)),
+                () -> "the outputs of job " + jobId
+                        + folder.map(path -> " are in " + path + (delete ? ", and" : ""))
+                                .orElse("") + (delete ? " are deleted at the venue" : ""));
+    }
+
+    /**
+     * Fetches or deletes the outputs of the latest run of each of an array's jobs. A job without outputs does not stop the others.
+     *
+     * @param folder gets a folder for each job, named by its index
+     * @return 0 if no job's outputs are missing
+     */
+    public int arrayOutputs(long arrayId, Optional<Path> folder, boolean delete) {
+        List<Long> done = new ArrayList<>();
+        List<Long> missing = new ArrayList<>();
+        for (JobRun run : arrays().runs(arrayId)) {
+            long jobId = run.rerunJobId().orElse(run.job().jobId());
+            int index = run.arrayIndex().orElse(done.size() + missing.size());
+            try {
+                fetch(jobId, folder.map(path -> path.resolve(Integer.toString(index))), delete);
+                done.add(jobId);
+            } catch (UserError | RpcException e) {
+                if (e instanceof RpcException failure && failure.isTransient()) {
+                    throw e;
+                }
+                terminal.err().println("index " + index + ": " + Terminal.text(e.getMessage()));
+                missing.add(jobId);
+            }
+        }
+        String where = folder.map(path -> "in " + path).orElse("deleted at the venue");
+        terminal.result(
+                Map.of("job_ids", done, "missing_job_ids", missing),
+                () -> "the outputs of " + done.size() + " of " + (done.size() + missing.size()) + " jobs are " + where);
+        return missing.isEmpty() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private JobStatus fetch(long jobId, Optional<Path> folder, boolean delete) {
         JobStatus status = client.status(jobId);
         while (folder.isPresent()
                 && status.isDelivering()
@@ -235,15 +291,7 @@ public final class JobCommands {
         if (delete) {
             client.call("delete_outputs", new JobId(jobId), JobStatus.class);
         }
-        terminal.result(
-                Map.of(
-                        "job_id",
-                        jobId,
-                        "bytes",
-                        status.outputs().map(Outputs::bytes).orElse(0L)),
-                () -> "the outputs of job " + jobId
-                        + folder.map(path -> " are in " + path + (delete ? ", and" : ""))
-                                .orElse("") + (delete ? " are deleted at the venue" : ""));
+        return status;
     }
 
     /** A newer checkpoint replaces the one that is being fetched. */

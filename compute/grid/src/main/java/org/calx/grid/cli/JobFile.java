@@ -32,10 +32,11 @@ public record JobFile(
                     || spec.nodes() > 0
                     || JobSpec.statesNeeds(text(file))
                     || JobSpec.statesDeadline(text(file))
+                    || JobSpec.statesRetries(text(file))
                     || !spec.isBesideFile()
                     || JobSpec.choosesProviders(text(file))) {
                 throw new IllegalArgumentException(
-                        "deadline, needs, providers, image, nodes, network, outputs and SkyPilot's keys need private/grid.run_job");
+                        "retries, deadline, needs, providers, image, nodes, network, outputs and SkyPilot's keys need private/grid.run_job");
             }
             return new JobFile(
                     spec.name(),

@@ -14,6 +14,7 @@ import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.protocol.internal.GpuHealth.CudaCheck;
 import org.calx.service.method.NoParams;
 
 /** Prints what is offered. */
@@ -55,8 +56,12 @@ record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
                 has.hasOwnKernel().map(yes -> yes ? "yes" : "no"),
                 has.gpuArchitecture(),
                 has.driver(),
-                has.cuda(),
+                cuda(has),
                 has.processor());
+    }
+
+    private static String cuda(Needing.Platform has) {
+        return text(has.cuda()) + (has.cudaCheck().equals(Optional.of(CudaCheck.UNKNOWN)) ? " (untested)" : "");
     }
 
     private String features(List<Sizing.Offer> offers) {

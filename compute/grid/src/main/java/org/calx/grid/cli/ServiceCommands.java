@@ -88,6 +88,7 @@ public record ServiceCommands(Rpc rpc, DataLink data, Runnable pause, Terminal t
                 Map.of("service", service, "endpoints", endpoints),
                 () -> endpoints.stream().map(PortCommands::describe).collect(Collectors.joining("\n")));
         if (!options.detach()) {
+            terminal.err().println("it goes on if you interrupt this, until calx model delete " + service.name());
             await(service);
         }
     }

@@ -20,6 +20,7 @@ import org.calx.grid.internal.state.MarketPolicy;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.internal.workloads.InstanceFit;
+import org.calx.grid.internal.workloads.StoredSecrets;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
@@ -32,7 +33,7 @@ import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
 
 /** Checks what a buyer asks of an instance. It works on drafts, so that a quote or a rejected start changes nothing. */
-record InstanceSpecs(MarketPolicy policy, Actor actor, Table<Cluster> clusters, Hours hours) {
+record InstanceSpecs(MarketPolicy policy, Actor actor, Table<Cluster> clusters, Hours hours, StoredSecrets secrets) {
     private static final int DEFAULT_DISK_GB = 20;
     private static final int DEFAULT_KEEP_DAYS = 7;
     private static final int MAX_PORT = 65_535;
@@ -62,12 +63,14 @@ record InstanceSpecs(MarketPolicy policy, Actor actor, Table<Cluster> clusters, 
         draft.command = spec.command().orElse(draft.command);
         draft.ports = spec.ports().map(InstanceSpecs::ports).orElse(draft.ports);
         draft.idleMinutes = spec.idleMinutes().orElse(draft.idleMinutes);
+        draft.waitsForWork = wanted.waitForWork().orElse(draft.waitsForWork);
         draft.isFilesOnly = spec.filesOnly();
         draft.userId = actor.userOf(accountId);
         draft.leftBudgetMicros = null;
         spec.budget().ifPresent(budget -> draft.budgetMicros = Amounts.micros("budget", budget));
         Map<String, String> env = new TreeMap<>(draft.env);
         env.keySet().removeAll(Jobs.environment(spec.secrets().orElse(Map.of())).keySet());
+        env.keySet().removeAll(secrets.owners(draft, wanted).keySet());
         env.putAll(spec.env().orElse(Map.of()));
         draft.env = Jobs.environment(env);
         if (env.containsKey("CALX_REGISTRY_PASSWORD")) {

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Instancing.InstanceQuote;
 import org.calx.grid.api.Instancing.InstanceSpec;
@@ -21,6 +20,7 @@ import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.storage.DiskRent;
 import org.calx.grid.internal.storage.FileVisits;
 import org.calx.grid.internal.workloads.InstanceFit;
+import org.calx.grid.internal.workloads.StoredSecrets;
 import org.calx.grid.job.Jobs;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
@@ -63,7 +63,8 @@ public final class Instances {
         diskCopies = DiskParts.copies(grid);
         changes = new DiskChanges(grid, this, rentals, userBudgets, diskCopies);
         costs = new InstanceCosts(grid.clock, grid.accounts, this, rentals, renewals, grid.offerEnds);
-        specs = new InstanceSpecs(grid.policy, grid.actor, grid.clusters, rentals.hours());
+        StoredSecrets stored = new StoredSecrets(grid.actor, grid.accounts, secrets);
+        specs = new InstanceSpecs(grid.policy, grid.actor, grid.clusters, rentals.hours(), stored);
         urlGrants = new UrlGrants(grid, grid.runtime, grid.actor, grid.jobs, grid.deployments, grid.instances);
         diskRent = DiskParts.rent(grid);
     }
@@ -94,7 +95,7 @@ public final class Instances {
 
     /** What {@link #start} would cost. */
     public InstanceQuote quote(int accountId, InstanceSpec spec) {
-        return quote(accountId, new Disks.InstanceSpec(spec, Optional.empty(), Optional.empty()));
+        return quote(accountId, new Disks.InstanceSpec(spec));
     }
 
     /** The same with volumes. */
@@ -143,7 +144,7 @@ public final class Instances {
 
     /** Creates an instance or starts it again. A repeated request changes nothing. */
     public Instance start(int accountId, StartInstance request) {
-        return start(accountId, new Disks.StartInstance(request, Optional.empty(), Optional.empty()));
+        return start(accountId, new Disks.InstanceSpec(request.spec()).toStart(request));
     }
 
     /** The same with volumes. */
@@ -154,7 +155,7 @@ public final class Instances {
         if (earlier.isPresent()) {
             return grid.instances.owned(accountId, earlier.get());
         }
-        Instance draft = draft(accountId, new Disks.InstanceSpec(request.spec(), order.volumes(), order.needs()));
+        Instance draft = draft(accountId, order.toSpec());
         InstanceRentals.Place place = place(draft);
         InstanceQuote quote = costs.quote(draft, place);
         require(request, draft, place, quote);
@@ -164,15 +165,13 @@ public final class Instances {
                     .orElse(place.priceMicros());
         }
 
-        Map<String, String> secret = new TreeMap<>(secrets.open(draft).orElse(Map.of()));
-        secret.keySet().removeAll(request.spec().env().orElse(Map.of()).keySet());
-        secret.putAll(request.spec().secrets().orElse(Map.of()));
+        Map<String, String> secret = Jobs.environment(specs.secrets().applyTo(draft, order.toSpec()));
         Optional<Instance> before = find(accountId, draft.name);
         Instance instance = draft.id == 0 ? create(draft, place) : grid.changed(draft);
         before.ifPresent(old -> urlGrants.onRestart(old, instance));
         boolean mayLaunch = changes.prepareStart(instance, place);
         grid.ownership.noteMaker(instance);
-        secrets.seal(instance, Jobs.environment(secret));
+        secrets.seal(instance, secret);
         Requests.remember(grid.sql(), accountId, key, START_REQUEST, instance.id);
         instance.leaseId = 0;
         grid.workloads.move(instance, InstanceState.WAITING, place.obstacle().orElse(null));

@@ -3,7 +3,6 @@ package org.calx.grid.job;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -74,8 +73,7 @@ public record Batches(TaskRunner runner) {
         Optional<String> busy = busyVolume(accountId, request);
         List<String> notes = new ArrayList<>(request.notes());
         busy.ifPresent(reason -> notes.add("it waits, at no cost: " + reason));
-        boolean isQueued =
-                batch.mayWait() || busy.isPresent() || request.members().size() > 1;
+        boolean isQueued = batch.mayWait() || busy.isPresent() || request.isAlwaysQueued();
         if (request.wish().leaseId() != 0) {
             boolean takesTar = runner.requireFit(accountId, request.wish().leaseId(), needs, nodes)
                     .features
@@ -220,9 +218,8 @@ public record Batches(TaskRunner runner) {
         if (units > 0) {
             needs.add(Syncing.PARTS);
         }
-        boolean isQueued = busyVolume(accountId, request).isPresent()
-                || run.batch().mayWait()
-                || request.members().size() > 1;
+        boolean isQueued =
+                busyVolume(accountId, request).isPresent() || run.batch().mayWait() || request.isAlwaysQueued();
         Optional<BigDecimal> maxTotal = maxTotal(accountId, run, request, isQueued);
         Wish wish = maxTotal.map(request.wish()::within).orElse(request.wish());
         List<Job> jobs = new ArrayList<>();
@@ -233,6 +230,7 @@ public record Batches(TaskRunner runner) {
             job.needs = needs;
             job.providers = request.file().providers();
             job.units = units;
+            job.maxRetries = request.file().retries();
             job.image = request.image().orElse(null);
             job.deadline = request.deadline().orElse(null);
             jobs.add(job);
@@ -250,8 +248,9 @@ public record Batches(TaskRunner runner) {
             job.arrayId = request.isArray() ? jobs.getFirst().id : 0;
             job.arraySize = request.isArray() ? jobs.size() : 0;
             JobPorts.publish(grid(), grid().jobs, job, request.ports());
-            runner.secrets().seal(job, task.secrets().orElse(Map.of()));
+            runner.secrets().seal(job, request.secrets());
         }
+        new JobRuns(grid()).linkReruns(request.failed(), jobs);
         return jobs.getFirst();
     }
 

@@ -2,16 +2,22 @@ package org.calx.grid.job;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
 
 /** Releases the leases that have had no job and no SSH connection for as long as their buyers allow. */
 public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
+    /** An agent that reports idle leases does so well within this time. */
+    private static final long MAX_REPORT_DELAY_S = 300;
+
     /** @param minutes empty to keep it however long it is idle */
     public void limit(Lease lease, Optional<Integer> minutes) {
         if (!isReleasable(lease.requireUntransferred())) {
@@ -32,9 +38,40 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
                 && (lease.origin == Lease.Origin.RENT || lease.origin == Lease.Origin.BID);
     }
 
-    /** An instance is a job that always runs, so only connections show that it is used. */
+    /** An instance is a job that always runs, so its state does not show that it is used. */
     private static boolean isRunning(Lease lease) {
         return lease.jobs.stream().anyMatch(job -> job.state == JobState.RUNNING);
+    }
+
+    /** Takes an agent's report of the places that do no work. Internal: not a supported API. */
+    public void onReport(Cluster cluster, Set<Long> idlePlaces) {
+        for (Lease lease : cluster.leases) {
+            if (lease.clusterId != cluster.id || !waitsForWork(lease)) {
+                continue;
+            }
+            if (idlePlaces.contains(lease.place())) {
+                lease.use.reportedIdleS = grid.nowS();
+            } else {
+                lease.markUsed(grid.nowS());
+            }
+        }
+    }
+
+    /** Returns why autostop cannot stop an instance, if that is so. Internal: not a supported API. */
+    public Optional<String> note(Instance instance) {
+        return Optional.ofNullable(grid.leases.get(instance.leaseId))
+                .filter(lease ->
+                        instance.waitsForWork && lease.idleLimitS > 0 && grid.nowS() > dueS(lease) + MAX_REPORT_DELAY_S)
+                .map(_ -> "autostop waits, since its provider does not report whether it is busy");
+    }
+
+    private boolean waitsForWork(Lease lease) {
+        Instance instance = grid.instances.get(lease.instanceId);
+        return instance != null && instance.waitsForWork;
+    }
+
+    private long dueS(Lease lease) {
+        return grid.outages().endS(Math.max(lease.usedS, lease.startS), lease.idleLimitS);
     }
 
     /** Call it every second. A restart of the service starts the idle time again. */
@@ -48,10 +85,10 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
                     || lease.drawnUnitS(nowS, nowS + 1) > 0
                     || lease.resale != null
                     || !lease.offers.isEmpty()
+                    || lease.use.waitsForLogins && lease.use.hasLoginProcesses
                     || tunnels.isConnected(lease)) {
                 lease.markUsed(nowS);
-            } else if (nowS >= grid.outages().endS(Math.max(lease.usedS, lease.startS), lease.idleLimitS)
-                    && nowS < lease.endS) {
+            } else if ((waitsForWork(lease) ? lease.use.reportedIdleS : nowS) >= dueS(lease) && nowS < lease.endS) {
                 grid.transact(() -> {
                     String reason =
                             "idle for " + Duration.ofSeconds(lease.idleLimitS).toMinutes() + " minutes";

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.state.Job;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -19,6 +20,16 @@ final class JobArray {
     private static final String SIZE = "an array has from 1 to " + Batching.MAX_JOBS + " jobs";
 
     private JobArray() {}
+
+    /** A job's place in an array, which its reruns keep. */
+    record Position(int index, int size, Map<String, String> variables) {
+        static Position of(Job job) {
+            return new Position(
+                    Integer.parseInt(job.env.getOrDefault("CALX_ARRAY_INDEX", "0")),
+                    Integer.parseInt(job.env.getOrDefault("CALX_ARRAY_SIZE", "0")),
+                    job.variables);
+        }
+    }
 
     /** From a file: a number, lists of values that are combined, or a list with the variables of each job. */
     static List<Map<String, String>> read(Node node) {

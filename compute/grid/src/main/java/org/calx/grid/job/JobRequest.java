@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Running.Submit;
 import org.calx.grid.api.Tasks.Task;
@@ -19,10 +20,12 @@ import org.calx.grid.internal.state.Needs;
 import org.calx.grid.internal.state.Shape;
 import org.calx.grid.internal.state.Supply;
 import org.calx.grid.internal.state.Wish;
+import org.calx.grid.internal.workloads.StoredSecrets;
 import org.calx.grid.job.TaskFile.Member;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.Texts;
@@ -35,6 +38,9 @@ import org.calx.service.method.Validator;
  * A job file with what its buyer and the venue add to it.
  *
  * @param image the file's, or the venue's default if the task needs that
+ * @param secrets the given ones, and the stored ones that the file names
+ * @param storedNames the variables of the stored secrets among them
+ * @param failed the jobs that its members run again, in their order; empty unless it is a rerun
  */
 record JobRequest(
         GridClock clock,
@@ -44,40 +50,56 @@ record JobRequest(
         boolean isArray,
         Wish wish,
         Optional<String> image,
-        Map<String, Integer> ports) {
+        Map<String, Integer> ports,
+        Map<String, String> secrets,
+        Set<String> storedNames,
+        List<Job> failed) {
 
     /** The passwords that Calx itself reads. A plain variable is stored in clear. */
     private static final List<String> CREDENTIALS =
             List.of("AWS_SECRET_ACCESS_KEY", "AWS_SESSION_TOKEN", "CALX_REGISTRY_PASSWORD", "SKYPILOT_DOCKER_PASSWORD");
 
+    /** What a request takes from the store: secrets, and the failed jobs that it runs again. */
+    record Stored(StoredSecrets secrets, List<Job> failed) {
+        /** Returns the stored values of the file's secrets that the task does not give. */
+        Map<String, String> secretsFor(int accountId, TaskFile file, Task task) {
+            Map<String, String> values = new TreeMap<>();
+            for (String name : file.secretNames()) {
+                if (!task.secrets().orElse(Map.of()).containsKey(name)
+                        && !task.env().orElse(Map.of()).containsKey(name)) {
+                    secrets.value(accountId, name).ifPresent(value -> values.put(name, value));
+                }
+            }
+            return values;
+        }
+    }
+
     /** @throws ApiException saying what is wrong */
     static JobRequest read(
-            GridClock clock, MarketPolicy policy, Supply supply, Table<Lease> leases, int accountId, Batch batch) {
+            GridClock clock,
+            MarketPolicy policy,
+            Supply supply,
+            Table<Lease> leases,
+            int accountId,
+            Batch batch,
+            Stored stored) {
         Task task = batch.task();
         Map<String, String> secrets = Jobs.environment(task.secrets().orElse(Map.of()));
-        if (task.leaseId().isPresent()
-                && (task.hours().isPresent() || batch.maxPrice().isPresent())) {
-            throw ApiException.invalid(
-                    task.hours().isPresent() ? "hours" : "max_price",
-                    "is for a job that rents its machines, not for one on a lease");
-        }
-        if (task.leaseId().isPresent() && batch.budget().isPresent()) {
-            throw ApiException.invalid(
-                    "budget", "is for a job that rents its machines; for a lease, use calx lease renew");
-        }
+        checkOptions(batch);
         try {
             TaskFile file = new TaskFile(task.file(), task.hours());
             List<String> array = batch.array().orElse(List.of());
-            List<Member> members = file.members(task.env().orElse(Map.of()), secrets.keySet(), array);
+            Map<String, String> storedValues = stored.secretsFor(accountId, file, task);
+            secrets.putAll(storedValues);
+            Map<String, String> env = task.env().orElse(Map.of());
+            List<Member> members = stored.failed().isEmpty()
+                    ? file.members(env, secrets.keySet(), array)
+                    : file.membersAt(
+                            env,
+                            secrets.keySet(),
+                            stored.failed().stream().map(JobArray.Position::of).toList());
             members.forEach(member -> check(member.spec()));
-            if (!file.needs().contains(Needs.UNCHECKED)
-                    && file.runsDocker()
-                    && !members.getFirst().spec().env().containsKey("DOCKER_HOST")
-                    && !secrets.containsKey("DOCKER_HOST")) {
-                throw new IllegalArgumentException(
-                        "it runs Docker, and a job has no Docker daemon; name the container as the job's image instead,"
-                                + " or add needs: unchecked if that command is never reached");
-            }
+            checkDocker(file, members.getFirst(), secrets);
             checkProviders(supply, leases, accountId, file.providers(), task.leaseId());
             Wish wish = task.leaseId()
                     .map(Wish::on)
@@ -97,12 +119,43 @@ record JobRequest(
                     supply.clusters(),
                     file,
                     members,
-                    file.hasArray() || !array.isEmpty(),
+                    file.hasArray() || !array.isEmpty() || !stored.failed().isEmpty(),
                     wish,
                     image(policy, file, members.getFirst(), model),
-                    JobPorts.read(task.file()));
+                    JobPorts.read(task.file()),
+                    Jobs.environment(secrets),
+                    storedValues.keySet(),
+                    stored.failed());
         } catch (IllegalArgumentException e) {
             throw ApiException.invalid("file", Texts.line(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static void checkDocker(TaskFile file, Member first, Map<String, String> secrets) {
+        if (!file.needs().contains(Needs.UNCHECKED)
+                && file.runsDocker()
+                && !first.spec().env().containsKey("DOCKER_HOST")
+                && !secrets.containsKey("DOCKER_HOST")) {
+            throw new IllegalArgumentException(
+                    "it runs Docker, and a job has no Docker daemon; name the container as the job's image instead,"
+                            + " or add needs: unchecked if that command is never reached");
+        }
+    }
+
+    private static void checkOptions(Batch batch) {
+        Task task = batch.task();
+        if (task.leaseId().isPresent()
+                && (task.hours().isPresent() || batch.maxPrice().isPresent())) {
+            throw ApiException.invalid(
+                    task.hours().isPresent() ? "hours" : "max_price",
+                    "is for a job that rents its machines, not for one on a lease");
+        }
+        if (task.leaseId().isPresent() && batch.budget().isPresent()) {
+            throw ApiException.invalid(
+                    "budget", "is for a job that rents its machines; for a lease, use calx lease renew");
+        }
+        if (batch.array().isPresent() && batch.rerunFailed().isPresent()) {
+            throw ApiException.invalid("array", "cannot be given for a rerun, whose jobs keep their variables");
         }
     }
 
@@ -160,6 +213,11 @@ record JobRequest(
         return image;
     }
 
+    /** Whether its jobs go into the queue even if machines are free. */
+    boolean isAlwaysQueued() {
+        return members.size() > 1 || !failed.isEmpty();
+    }
+
     /** What a cluster must support to run the jobs. */
     Set<String> needs() {
         Member first = members.getFirst();
@@ -188,6 +246,9 @@ record JobRequest(
     /** What the buyer may not expect. */
     List<String> notes() {
         List<String> notes = new ArrayList<>();
+        if (!storedNames.isEmpty()) {
+            notes.add("it gets the stored secrets " + String.join(", ", storedNames));
+        }
         if (!image.equals(members.getFirst().spec().image())) {
             notes.add("it names no image, and runs in the venue's default, " + image.orElseThrow());
         }

@@ -55,6 +55,17 @@ record JobResources(Node node, int nodes, Optional<BigDecimal> hours, boolean is
             "H100-SXM", List.of("H100"),
             "MI300", List.of("MI300X"));
 
+    private static final String MAX_RESTARTS = "max_restarts_on_errors";
+    private static final List<String> RECOVERY_KEYS = List.of("strategy", MAX_RESTARTS);
+
+    /** SkyPilot's number of retries, if these resources have one. */
+    static Optional<Node> maxRestarts(Map<String, Node> fields) {
+        return Optional.ofNullable(fields.getOrDefault("job_recovery", fields.get("spot_recovery")))
+                .filter(MappingNode.class::isInstance)
+                .map(recovery -> JobYaml.fields(recovery, "job_recovery", RECOVERY_KEYS, JobSpec.UNSUPPORTED_RECOVERY)
+                        .get(MAX_RESTARTS));
+    }
+
     /** Whether the keys count for one node, as SkyPilot's do, although the file does not say how many nodes. */
     static boolean impliesOneNode(Map<String, Node> fields, boolean isSkyPilot) {
         return !fields.containsKey("model")
@@ -112,6 +123,9 @@ record JobResources(Node node, int nodes, Optional<BigDecimal> hours, boolean is
                             shared + " is not supported inside " + key + "; give it once, in resources");
                 }
             }
+            maxRestarts(own).ifPresent(count -> {
+                throw at(count, MAX_RESTARTS + " is not supported inside " + key + "; give it once, in resources");
+            });
             Map<String, Node> candidate = new HashMap<>(base);
             // A null takes the default away.
             JobYaml.tuples(item, key).forEach(field -> candidate.remove(scalar(field.getKeyNode(), "a key")));
@@ -178,7 +192,7 @@ record JobResources(Node node, int nodes, Optional<BigDecimal> hours, boolean is
         for (String key : List.of("job_recovery", "spot_recovery")) {
             Node value = fields.get(key);
             Node strategy = value instanceof MappingNode
-                    ? JobYaml.fields(value, key, List.of("strategy"), JobSpec.UNSUPPORTED_RECOVERY)
+                    ? JobYaml.fields(value, key, RECOVERY_KEYS, JobSpec.UNSUPPORTED_RECOVERY)
                             .get("strategy")
                     : value;
             if (strategy != null) {

@@ -43,6 +43,35 @@ public record JobRuns(Grid grid) {
                 .toList();
     }
 
+    /** The latest runs of an array's jobs that are over without success. There is at least one. */
+    List<Job> failures(int accountId, long arrayId) {
+        List<Job> failed = array(accountId, arrayId).stream()
+                .map(grid.ownership::requireEntry)
+                .map(this::latestRun)
+                .filter(job -> !job.isOpen() && job.state != JobState.SUCCEEDED)
+                .toList();
+        if (failed.isEmpty()) {
+            throw GridErrors.WRONG_STATE.because(
+                    "array " + arrayId + " has no failed or cancelled job left to run again");
+        }
+        return failed;
+    }
+
+    /** Points each failed job to the new job at the same index. */
+    void linkReruns(List<Job> failed, List<Job> reruns) {
+        for (int i = 0; i < failed.size(); i++) {
+            grid.changed(failed.get(i)).rerunId = reruns.get(i).id;
+        }
+    }
+
+    private Job latestRun(Job job) {
+        Job latest = job;
+        while (latest.rerunId != 0) {
+            latest = grid.jobs.require(latest.rerunId);
+        }
+        return latest;
+    }
+
     private JobRun view(Job job) {
         boolean hasRun = job.state == JobState.RUNNING || job.exitCode != null || job.startedAttempt == job.attempt;
         long runS = !hasRun || job.startedS == 0
@@ -68,6 +97,10 @@ public record JobRuns(Grid grid) {
                 job.variables,
                 Optional.of(job.startedS).filter(startedS -> hasRun && startedS > 0),
                 runS,
-                Amounts.decimal(micros + job.earlierMicros));
+                Amounts.decimal(micros + job.earlierMicros),
+                job.arrayId == 0
+                        ? Optional.empty()
+                        : Optional.of(JobArray.Position.of(job).index()),
+                Optional.of(latestRun(job).id).filter(id -> id != job.id));
     }
 }

@@ -65,6 +65,7 @@ public record JobSpec(
             "array",
             "checkpoint_every",
             "time_limit",
+            "retries",
             DeadlineSection.KEY,
             DeadlineSection.POLICY_KEY,
             "network",
@@ -114,9 +115,8 @@ public record JobSpec(
             "labels accelerator_args priority priority_class",
             "remove it");
 
-    static final Map<String, String> UNSUPPORTED_RECOVERY = unsupported(
-            "max_restarts_on_errors recover_on_exit_codes",
-            "a job starts again only after a preemption or a node's failure");
+    static final Map<String, String> UNSUPPORTED_RECOVERY =
+            unsupported("recover_on_exit_codes", "max_restarts_on_errors retries every exit code");
 
     /**
      * Reads a file; of an array, its first job.
@@ -150,6 +150,11 @@ public record JobSpec(
     /** Whether a valid file has the key {@code deadline}. */
     public static boolean statesDeadline(String text) {
         return new TaskFile(text, Optional.empty()).deadline().isPresent();
+    }
+
+    /** Whether a valid file asks for retries. */
+    public static boolean statesRetries(String text) {
+        return new TaskFile(text, Optional.empty()).retries() > 0;
     }
 
     /** Whether a valid file names or excludes a provider. */
@@ -206,7 +211,10 @@ public record JobSpec(
                     secretsNode instanceof MappingNode ? defaults.keySet() : JobYaml.list(secretsNode, "secrets")) {
                 // An empty text makes it optional.
                 if (!secrets.contains(name) && (defaults.get(name) == null || given.containsKey(name))) {
-                    throw at(secretsNode, "the secret " + name + " is missing; export it, and pass --env " + name);
+                    throw at(
+                            secretsNode,
+                            "the secret " + name + " is missing; export it, and pass --env " + name
+                                    + ", or store it with calx secret set " + name);
                 }
                 written.put(name, "");
             }

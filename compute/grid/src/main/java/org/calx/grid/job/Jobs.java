@@ -15,6 +15,7 @@ import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.internal.workloads.JobLogs;
 import org.calx.grid.internal.workloads.Restarts;
+import org.calx.grid.internal.workloads.Retries;
 import org.calx.grid.market.Leases;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
@@ -51,6 +52,7 @@ public final class Jobs {
     private final Folders folders;
     private final JobSecrets secrets;
     private final Restarts restarts;
+    private final Retries retries;
     private final Reconnects reconnects;
     private final JobLogs jobLogs;
     private final FailedStarts failedStarts;
@@ -71,6 +73,7 @@ public final class Jobs {
         reconnects = new Reconnects(grid.clock, grid.runtime);
         jobLogs = new JobLogs(grid, grid.clock, grid.runtime, secrets);
         failedStarts = new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates);
+        retries = new Retries(grid.clock, grid.leaseStates, grid.workloads, grid.leases);
         gradeChecks = new GradeChecks(grid, this);
     }
 
@@ -238,7 +241,7 @@ public final class Jobs {
         job.loggedAttempt = isFinal ? job.attempt : job.loggedAttempt;
 
         job.hasRun |= report.state() == JobState.RUNNING;
-        if (restarts.onReport(job, report)) {
+        if (restarts.onReport(job, report) || retries.onReport(job, report)) {
             return new JobAck(report.logOffset() + data.length);
         }
         job.sealedSecrets = isFinal ? null : job.sealedSecrets;

@@ -7,6 +7,7 @@ import static org.calx.grid.job.JobYaml.scalar;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.state.JobProviders;
@@ -40,6 +42,7 @@ final class TaskFile {
     private final int textChars;
     private final boolean isSkyPilot;
     private final int nodes;
+    private final int retries;
     private final Optional<Wish> wish;
     private final Optional<String> setup;
     private final String command;
@@ -84,6 +87,33 @@ final class TaskFile {
         needsNetwork = fields.containsKey("network") ? JobSpec.isTrue(fields.get("network"), "network") : isDownloading;
         expectsStockImage = isDownloading && needsNetwork || isSkyPilot && SkyPilotScripts.useStockTools(scripts);
         outputs = fields.containsKey("outputs") ? JobSpec.outputs(fields.get("outputs")) : List.of();
+        JobResources.maxRestarts(resources).ifPresent(node -> fields.put("max_restarts_on_errors", node));
+        retries = either(fields, "retries", "max_restarts_on_errors")
+                .map(this::readRetries)
+                .orElse(0);
+    }
+
+    private int readRetries(Node node) {
+        int count = Integer.parseInt(
+                matching(node, "retries", "\\d{1,2}|100", "from 0 to 100").group());
+        if (count > 0 && fields.containsKey(DeadlineSection.KEY)) {
+            throw at(node, "a job with a deadline takes no retries, since its reserved hours cover one run");
+        }
+        return count;
+    }
+
+    /** How often a failed command runs again. */
+    int retries() {
+        return retries;
+    }
+
+    /** The variables that it lists as secrets. */
+    Collection<String> secretNames() {
+        return switch (fields.get("secrets")) {
+            case null -> List.of();
+            case MappingNode defaults -> JobYaml.variables(defaults, "secrets").keySet();
+            case Node names -> JobYaml.list(names, "secrets");
+        };
     }
 
     private boolean isSkyPilotWithoutRun() {
@@ -162,23 +192,34 @@ final class TaskFile {
             return List.of(member(given, secrets, Map.of(), ""));
         }
         List<Map<String, String>> all = array.isEmpty() ? JobArray.read(fields.get("array")) : JobArray.parse(array);
+        return membersAt(
+                given,
+                secrets,
+                IntStream.range(0, all.size())
+                        .mapToObj(index -> new JobArray.Position(index, all.size(), all.get(index)))
+                        .toList());
+    }
+
+    /** Its jobs at some positions of an array. */
+    List<Member> membersAt(Map<String, String> given, Set<String> secrets, List<JobArray.Position> positions) {
         boolean isNamedApart = fields.containsKey("name")
                 && REFERENCE
                         .matcher(scalar(fields.get("name"), "name"))
                         .results()
-                        .anyMatch(found -> all.getFirst().containsKey(found.group(1))
+                        .anyMatch(found -> positions.getFirst().variables().containsKey(found.group(1))
                                 || found.group(1).matches("CALX_ARRAY_INDEX|SKYPILOT_JOB_RANK"));
         List<Member> members = new ArrayList<>();
         long chars = 0;
-        for (Map<String, String> variables : all) {
+        for (JobArray.Position position : positions) {
+            Map<String, String> variables = position.variables();
             Map<String, String> own = new TreeMap<>(given);
             variables.forEach((name, value) -> {
                 if (own.put(name, value) != null || secrets.contains(name)) {
                     throw new IllegalArgumentException(name + " is set by both the array and --env");
                 }
             });
-            String index = Integer.toString(members.size());
-            String size = Integer.toString(all.size());
+            String index = Integer.toString(position.index());
+            String size = Integer.toString(position.size());
             own.putAll(Map.of(
                     "CALX_ARRAY_INDEX",
                     index,

@@ -1,5 +1,7 @@
 package org.calx.grid.job;
 
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.grid.api.GridErrors;
@@ -9,6 +11,7 @@ import org.calx.grid.api.Tasks.TaskPlan;
 import org.calx.grid.api.internal.Batching.Batch;
 import org.calx.grid.api.internal.Batching.RunBatch;
 import org.calx.grid.internal.state.Needs;
+import org.calx.grid.internal.workloads.StoredSecrets;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
@@ -73,7 +76,27 @@ public record TaskRunner(Grid grid, Jobs jobs, JobRentals rentals, FileStore fil
         return cluster;
     }
 
+    /** Returns the accounts' stored secrets. Internal: not a supported API. */
+    public StoredSecrets storedSecrets() {
+        return new StoredSecrets(grid.actor, grid.accounts, secrets);
+    }
+
+    /** Returns a batch's given secrets, and the stored ones that its file names. Internal: not a supported API. */
+    public Map<String, String> secretsOf(int accountId, Batch batch) {
+        return read(accountId, batch).secrets();
+    }
+
     JobRequest read(int accountId, Batch batch) {
-        return JobRequest.read(grid.clock, grid.policy, grid.supply, grid.leases, accountId, batch);
+        List<Job> failed = batch.rerunFailed()
+                .map(id -> new JobRuns(grid).failures(accountId, id))
+                .orElse(List.of());
+        return JobRequest.read(
+                grid.clock,
+                grid.policy,
+                grid.supply,
+                grid.leases,
+                accountId,
+                batch,
+                new JobRequest.Stored(storedSecrets(), failed));
     }
 }

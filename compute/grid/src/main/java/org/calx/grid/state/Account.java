@@ -13,6 +13,7 @@ import org.calx.grid.internal.state.IdleFloor;
 import org.calx.grid.internal.state.KeptFolder;
 import org.calx.grid.internal.state.ProviderRecord;
 import org.calx.grid.internal.state.SoldRent;
+import org.calx.grid.internal.state.StoredSecret;
 import org.calx.model.Rating;
 import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
 
@@ -100,6 +101,9 @@ public final class Account extends Document {
 
     /** The key of their tokens; see {@link JobSecrets}. */
     public String sealedEndpointKey;
+
+    /** Its stored secrets, by their ids. Internal: not a supported API. */
+    public Map<String, StoredSecret> secrets = new TreeMap<>();
 
     /** How often the token of each endpoint has been replaced. */
     public Map<String, Integer> tokenRotations = new TreeMap<>();

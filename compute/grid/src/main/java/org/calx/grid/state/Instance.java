@@ -58,6 +58,12 @@ public final class Instance extends Document {
     /** See {@link JobSecrets}; null if it has none. */
     public String sealedSecrets;
 
+    /** The user whose stored secret each of these variables takes; 0 for a shared secret. */
+    public Map<String, Integer> secretOwners = Map.of();
+
+    /** Whether autostop also waits until its provider reports it as idle. */
+    public boolean waitsForWork;
+
     /** The budget that its buyer has set; null for the default. */
     public Long budgetMicros;
 
@@ -162,6 +168,7 @@ public final class Instance extends Document {
         urlGrants = List.of();
         imageChoices = List.of();
         sealedSecrets = null;
+        secretOwners = Map.of();
         storage.volumes = List.of();
     }
 

@@ -1,5 +1,6 @@
 package org.calx.grid.state;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,6 +109,15 @@ public final class Job extends Document {
     public long arrayId;
 
     public int arraySize;
+
+    /** The job of a later array that has run it again; 0 for none. */
+    public long rerunId;
+
+    /** How often its command may run again after a failure. */
+    public int maxRetries;
+
+    /** The attempts whose command failed and was retried. */
+    public List<Integer> retriedAttempts = new ArrayList<>();
 
     /** The variables that its array gave it. */
     public Map<String, String> variables = Map.of();

@@ -82,7 +82,7 @@ class JobSpecTest {
             resources: {memory: 4x}                  | memory must be an amount
             resources: {labels: {a: b}, infra: aws, zone: a} | Also not supported: infra, zone
             resources: {any_of: [{infra: aws}]}      | SkyPilot's key infra is not supported
-            resources: {job_recovery: {max_restarts_on_errors: 1}} | max_restarts_on_errors is not supported
+            resources: {job_recovery: {recover_on_exit_codes: 1}} | recover_on_exit_codes is not supported
             event_callback: echo                     | SkyPilot's key event_callback is not supported
             workdir: {url: 'https://example.com/a'}  | workdir must be a single value
             '--- {run: pwd}'                         | several tasks in one file

@@ -45,6 +45,7 @@ final class Agent implements AutoCloseable {
     private final Outputs outputs;
     private final WorkingFolders folders;
     private final Sessions sessions;
+    private final IdleWatch idleWatch;
     private List<String> features;
     private Set<String> unproven = Set.of();
     private final int heartbeatS;
@@ -79,6 +80,7 @@ final class Agent implements AutoCloseable {
         holdings = new Holdings(engine, journal, folder);
         deliveries = new Deliveries(engine, journal, holdings);
         sessions = new Sessions(engine, link);
+        idleWatch = new IdleWatch(engine);
         outputs = new Outputs(engine, link, folder, clock);
         // The machine may have been restarted, and lost its GPUs.
         journal.deliveries().values().forEach(delivery -> delivery.proven = null);
@@ -143,6 +145,7 @@ final class Agent implements AutoCloseable {
         if (watched && hasRuns) {
             steps.attempt("follow the plan", this::reconcile);
         }
+        steps.attempt("report idle leases", () -> idleWatch.report(link, runs, nodes.readings(), clock.instant()));
         steps.attempt("save working folders", () -> folders.upload(nowS));
         if (nowS - usageS >= heartbeatS) {
             steps.attempt("report usage", this::reportUsage);

@@ -76,6 +76,11 @@ final class Nodes implements Meter.Power {
         return !voided.isEmpty() || !changedGpus.isEmpty();
     }
 
+    /** The latest telemetry, by node. */
+    Map<String, Reading> readings() {
+        return readings;
+    }
+
     /** Makes the next cycle register new grades. */
     void forgetInventory() {
         inventoryS = 0;

@@ -110,6 +110,11 @@ public interface Engine {
         return Set.of();
     }
 
+    /** The CPU time that a running job's processes have used, if the engine knows it. */
+    default Optional<Long> cpuMs(JobKey job) {
+        return Optional.empty();
+    }
+
     /** The leases that are wholly or partly set up. */
     Set<Long> held();
 

@@ -56,6 +56,16 @@ class LocalEngineTest extends EngineConformance {
     }
 
     @Test
+    void aJobsCpuTimeIncludesItsEndedProcesses() {
+        Assignment lease = hold(slot());
+        Job job = job(lease, "(ulimit -t 1; while :; do :; done) || echo spent; sleep 613");
+        submit(lease, job);
+        Poll.slowlyUntil("the loop has used its CPU second", () -> log(job).contains("spent\n"));
+
+        assertThat(engine().cpuMs(job.key()).orElseThrow()).isGreaterThan(500);
+    }
+
+    @Test
     void aTenantSeesNothingOfAnotherOrOfTheHost() throws IOException {
         Assignment first = hold(slot());
         Assignment second = hold(slot());

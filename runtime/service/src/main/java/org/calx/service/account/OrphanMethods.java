@@ -43,7 +43,7 @@ record OrphanMethods(ServiceRuntime runtime, Makers makers, Map<String, Orphans>
     record OrphanDecision(
             @Field(value = "The kind.", min = 1, max = 40) String kind,
 
-            @Field(value = "The thing; if absent, up to 500 of the kind that wait.", min = 1, max = 64)
+            @Field(value = "The thing's id or label; if absent, up to 500 of the kind that wait.", min = 1, max = 64)
             Optional<String> id,
 
             @Field("True makes it the caller's, and false ends it.")
@@ -103,6 +103,17 @@ record OrphanMethods(ServiceRuntime runtime, Makers makers, Map<String, Orphans>
                 .toList();
     }
 
+    /** The waiting thing with an id, or for an empty id all of the kind. */
+    private static List<Made> waiting(Transaction sql, Caller caller, String kind, String id) {
+        return sql.query(
+                "SELECT * FROM calx_made WHERE account = ? AND kind = ? AND state = 'HELD' AND ? IN (id, '') LIMIT ?",
+                Makers::read,
+                caller.accountId(),
+                kind,
+                id,
+                MAX_ROWS);
+    }
+
     private OrphansDecided decide(Transaction sql, Caller caller, OrphanDecision decision) {
         if (!makers.people().isAdmin(sql, caller)) {
             throw NOT_ALLOWED.because("only an admin of the account decides this");
@@ -111,13 +122,16 @@ record OrphanMethods(ServiceRuntime runtime, Makers makers, Map<String, Orphans>
         if (handler == null) {
             throw ApiException.invalid("kind", "must be one of " + String.join(", ", new TreeSet<>(kinds.keySet())));
         }
-        List<Made> things = sql.query(
-                "SELECT * FROM calx_made WHERE account = ? AND kind = ? AND state = 'HELD' AND ? IN (id, '') LIMIT ?",
-                Makers::read,
-                caller.accountId(),
-                decision.kind(),
-                decision.id().orElse(""),
-                MAX_ROWS);
+        List<Made> things = waiting(sql, caller, decision.kind(), decision.id().orElse(""));
+        if (things.isEmpty() && decision.id().isPresent()) {
+            things = waiting(sql, caller, decision.kind(), "").stream()
+                    .filter(thing ->
+                            handler.label(sql, thing).equals(decision.id().get()))
+                    .toList();
+            if (things.size() > 1) {
+                throw ApiException.invalid("id", "is the name of several; give one of their ids");
+            }
+        }
         if (things.isEmpty()) {
             throw NOT_FOUND.because("no such " + decision.kind().replace('_', ' ') + " waits for a decision");
         }

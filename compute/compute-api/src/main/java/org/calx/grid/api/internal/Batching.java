@@ -49,7 +49,21 @@ public final class Batching {
             Optional<BigDecimal> maxPrice,
 
             @Field(value = "Lets each job's own lease renew up to this cost.", min = 0, max = 1_000_000_000)
-            Optional<BigDecimal> budget) {}
+            Optional<BigDecimal> budget,
+
+            @Field(
+                    "An earlier array. Its jobs whose latest run has failed or was cancelled replace the file's `array`.")
+            Optional<Long> rerunFailed) {
+        /** Creates a batch that is no rerun. */
+        public Batch(
+                Task task,
+                Optional<List<String>> array,
+                boolean mayWait,
+                Optional<BigDecimal> maxPrice,
+                Optional<BigDecimal> budget) {
+            this(task, array, mayWait, maxPrice, budget, Optional.empty());
+        }
+    }
 
     /** A file or folder of the buyer's that goes into the job's archive. */
     public record LocalMount(
@@ -117,7 +131,10 @@ public final class Batching {
             long runS,
 
             @Field("What its own lease has cost so far, or else its share of the lease's rent.")
-            BigDecimal cost) {}
+            BigDecimal cost,
+
+            @Field("Its `CALX_ARRAY_INDEX`.") Optional<Integer> arrayIndex,
+            @Field("The latest job that has run it again.") Optional<Long> rerunJobId) {}
 
     /** A page of jobs with their times and costs. */
     public record JobRunPage(

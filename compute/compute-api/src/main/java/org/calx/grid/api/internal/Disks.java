@@ -5,10 +5,15 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Instancing;
+import org.calx.grid.api.internal.autostop.Idling;
+import org.calx.grid.api.internal.secrets.SecretApi;
 import org.calx.service.method.Field;
 
 /** What buyers send and see of instances' disks, and of saved working folders. Records that extend others keep their names, which the SDKs use. */
 public final class Disks {
+    private static final String STORED_SECRETS =
+            "The variables of the stored secrets that it gets. They replace those of the last start.";
+
     private Disks() {}
 
     /** An instance to create, or to start again. */
@@ -19,7 +24,22 @@ public final class Disks {
             Optional<List<String>> volumes,
 
             @Field(value = Needing.NEEDS, max = Needing.MAX_NEEDS)
-            Optional<List<String>> needs) {}
+            Optional<List<String>> needs,
+
+            @Field(value = STORED_SECRETS, max = SecretApi.MAX_SECRETS)
+            Optional<List<String>> storedSecrets,
+
+            @Field(Idling.WAIT_FOR_WORK) Optional<Boolean> waitForWork) {
+        /** Creates one without further options. */
+        public InstanceSpec(Instancing.InstanceSpec spec) {
+            this(spec, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        /** Returns a start with these options. */
+        public StartInstance toStart(Instancing.StartInstance start) {
+            return new StartInstance(start, volumes, needs, storedSecrets, waitForWork);
+        }
+    }
 
     /** Starts an instance. */
     public record StartInstance(
@@ -29,7 +49,17 @@ public final class Disks {
             Optional<List<String>> volumes,
 
             @Field(value = Needing.NEEDS, max = Needing.MAX_NEEDS)
-            Optional<List<String>> needs) {}
+            Optional<List<String>> needs,
+
+            @Field(value = STORED_SECRETS, max = SecretApi.MAX_SECRETS)
+            Optional<List<String>> storedSecrets,
+
+            @Field(Idling.WAIT_FOR_WORK) Optional<Boolean> waitForWork) {
+        /** Returns the instance that it starts. */
+        public InstanceSpec toSpec() {
+            return new InstanceSpec(start.spec(), volumes, needs, storedSecrets, waitForWork);
+        }
+    }
 
     /** Enlarges a disk. */
     public record GrowDisk(

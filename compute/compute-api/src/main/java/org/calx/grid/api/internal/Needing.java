@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.grid.api.Instancing;
+import org.calx.grid.api.internal.autostop.Idling;
 import org.calx.grid.protocol.internal.GpuHealth.CudaCheck;
 import org.calx.service.method.Field;
 
@@ -91,5 +92,7 @@ public final class Needing {
             @JsonUnwrapped Instancing.InstanceView view,
 
             @Field("Present while it runs, but its command has just begun or has opened none of its ports.")
-            Optional<Startup> startup) {}
+            Optional<Startup> startup,
+
+            @Field(Idling.WAIT_FOR_WORK) Optional<Boolean> waitForWork) {}
 }

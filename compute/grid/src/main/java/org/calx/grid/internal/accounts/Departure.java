@@ -84,6 +84,7 @@ public record Departure(
             customers.account(accountId).volumeFirstJobs.clear();
             customers.account(accountId).savedFolders.clear();
             customers.account(accountId).tokenRotations.clear();
+            customers.account(accountId).secrets.clear();
         }
         for (long id : ids("job", accountId)) {
             Job job = transactions.changed(workloads.jobs().find(id).orElseThrow());

@@ -55,7 +55,15 @@ import org.calx.service.ServiceMethods;
 /** The methods for arrays and waiting jobs, and those with which agents report nodes' shares and checkpoints. */
 record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
     private static final JobRunPage RUNS = new JobRunPage(
-            List.of(new JobRun(JOB, Optional.of(5L), Map.of("LR", "0.1"), Optional.of(NOW_S), 3_600, TOTAL)),
+            List.of(new JobRun(
+                    JOB,
+                    Optional.of(5L),
+                    Map.of("LR", "0.1"),
+                    Optional.of(NOW_S),
+                    3_600,
+                    TOTAL,
+                    Optional.of(0),
+                    Optional.empty())),
             Optional.empty());
 
     void declare() {

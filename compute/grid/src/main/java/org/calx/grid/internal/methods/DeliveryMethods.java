@@ -26,6 +26,7 @@ import org.calx.grid.api.Tasks.Claim;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.Tasks.VolumeName;
 import org.calx.grid.api.Tasks.VolumeView;
+import org.calx.grid.api.internal.autostop.Idling;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.job.GradeChecks;
 import org.calx.grid.job.Volumes;
@@ -89,12 +90,14 @@ record DeliveryMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "set_autostop",
                                 RENT,
                                 "Releases a lease, for the usual fee, once it has been idle for some time.",
-                                new Autostop(17, Optional.of(30)),
+                                new Idling.Autostop(new Autostop(17, Optional.of(30)), Optional.empty()),
                                 LEASE)
                         .errors(NOT_FOUND, WRONG_STATE),
                 (caller, request) -> {
-                    Lease lease = service.grid.leases.owned(caller.accountId(), request.leaseId());
-                    service.idleLeases.limit(lease, request.idleMinutes());
+                    Lease lease = service.grid.leases.owned(
+                            caller.accountId(), request.limit().leaseId());
+                    service.idleLeases.limit(lease, request.limit().idleMinutes());
+                    lease.use.waitsForLogins = request.waitForWork().orElse(lease.use.waitsForLogins);
                     return service.view(lease);
                 });
         GradeChecks checks = new GradeChecks(service.grid, service.jobs);

@@ -47,6 +47,8 @@ public final class GridMethods {
         new PaperMethods(service, methods, names).declare(api);
         new UsageProofMethods(service, methods, config.yes(UsageProofMethods.KEY, false)).declare();
         new TaskMethods(service, methods).declare();
+        new SecretMethods(grid, grid.clock, grid.runtime, grid.customers, service.tasks.storedSecrets())
+                .declare(methods);
         new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), methods).declare();
         new EndpointMethods(service, methods).declare();
         new ServingMethods(service.services, methods).declare();
@@ -115,6 +117,7 @@ public final class GridMethods {
                         "terminate_contract",
                         "delete_outputs",
                         "delete_uploads",
+                        "delete_secret",
                         "set_budget",
                         "set_barred_countries",
                         "set_cluster_offer",

@@ -22,6 +22,7 @@ import static org.calx.service.method.Access.RENT;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.calx.app.ExitCode;
@@ -40,6 +41,7 @@ import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Disks;
 import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
+import org.calx.grid.api.internal.autostop.Idling;
 import org.calx.grid.instance.InstanceViews;
 import org.calx.grid.instance.Instances;
 import org.calx.grid.instance.Templates;
@@ -103,7 +105,8 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                     7,
                     END_S,
                     TOTAL),
-            Optional.empty());
+            Optional.empty(),
+            Optional.of(false));
 
     /** Reads the templates and the default price of disks. */
     public static void configure(Grid grid, ConfigFile config) {
@@ -134,7 +137,10 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
     private Needing.InstanceView view(Instance instance) {
         Startups startups = service.endpoints.startups();
         return new Needing.InstanceView(
-                new InstanceViews(service.grid).view(instance, startups.note(instance)), startups.of(instance));
+                new InstanceViews(service.grid)
+                        .view(instance, startups.note(instance).or(() -> service.idleLeases.note(instance))),
+                startups.of(instance),
+                Optional.of(instance.waitsForWork));
     }
 
     private void templates() {
@@ -166,7 +172,7 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                                 "get_instance_quote",
                                 READ,
                                 "Returns what starting an instance costs, and what limits it.",
-                                new Disks.InstanceSpec(SPEC, Optional.empty(), Optional.empty()),
+                                new Disks.InstanceSpec(SPEC),
                                 exampleQuote())
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, LIMIT_REACHED),
                 (caller, spec) -> service.pricesFor(caller.accountId())
@@ -176,10 +182,9 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                                 "start_instance",
                                 RENT,
                                 "Creates an instance, or starts it again with its disk. It needs the quote's allowance.",
-                                new Disks.StartInstance(
-                                        new StartInstance(REQUEST, SPEC, Optional.of(PRICE), Optional.empty(), false),
-                                        Optional.empty(),
-                                        Optional.empty()),
+                                new Disks.InstanceSpec(SPEC)
+                                        .toStart(new StartInstance(
+                                                REQUEST, SPEC, Optional.of(PRICE), Optional.empty(), false)),
                                 VIEW)
                         .errors(NOT_FOUND, WRONG_STATE, NO_CAPACITY, OVER_BUDGET, LIMIT_REACHED),
                 (caller, request) -> view(service.instances.start(caller.accountId(), request)));
@@ -211,11 +216,14 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                                 "set_instance_autostop",
                                 RENT,
                                 "Stops an instance once it has been idle for some time. Its disk is kept.",
-                                new InstanceAutostop("box", 30),
+                                new Idling.InstanceAutostop(new InstanceAutostop("box", 30), Optional.empty()),
                                 VIEW)
                         .errors(NOT_FOUND, OVER_BUDGET),
-                InstanceAutostop::name,
-                (instance, request) -> instances.setAutostop(instance, request.idleMinutes()));
+                request -> request.limit().name(),
+                (instance, request) -> {
+                    instances.setAutostop(instance, request.limit().idleMinutes());
+                    instance.waitsForWork = request.waitForWork().orElse(instance.waitsForWork);
+                });
         onInstance(
                 command("delete_instance", RENT, "Stops an instance and deletes its disk.", NAME, VIEW)
                         .errors(NOT_FOUND, OVER_BUDGET),
@@ -251,6 +259,19 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                     grid.changed(grid.clusters.owned(caller.accountId(), request.clusterId())).storagePriceMicros =
                             micros;
                     return request;
+                });
+        methods.inMemory(
+                command(
+                                "agent_report_idle",
+                                PUBLIC,
+                                "Reports the leases whose cores and GPUs are idle, for autostop.",
+                                new Idling.ReportIdle(HEX, List.of(17L)),
+                                "ok")
+                        .errors(NOT_AUTHORISED),
+                (_, report) -> {
+                    service.idleLeases.onReport(
+                            service.registry.authenticate(report.secret()), Set.copyOf(report.leaseIds()));
+                    return "ok";
                 });
         long disk = 71_253_823;
         methods.inMemory(

@@ -1,8 +1,9 @@
 package org.calx.grid.internal.methods;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Workloads;
@@ -15,10 +16,11 @@ import org.calx.service.internal.keys.Batch;
 import org.calx.service.internal.keys.Reencryption;
 import org.calx.service.method.ServiceApi;
 
-/** The field of one kind of document that {@link JobSecrets} has encrypted. */
-record SealedSecrets<T extends Document>(
-        Transactions transactions, Table<T> table, Function<T, String> getter, BiConsumer<T, String> setter)
+/** The values in one kind of document that {@link JobSecrets} has encrypted. */
+record SealedSecrets<T extends Document>(Transactions transactions, Table<T> table, Function<T, List<Value>> values)
         implements Reencryption.Part {
+    /** An encrypted text, which may be null, and how to replace it. */
+    record Value(String text, Consumer<String> setter) {}
 
     static void declare(
             Transactions transactions,
@@ -35,23 +37,26 @@ record SealedSecrets<T extends Document>(
                         new SealedSecrets<>(
                                 transactions,
                                 workloads.jobs(),
-                                job -> job.sealedSecrets,
-                                (job, text) -> job.sealedSecrets = text),
+                                job -> List.of(new Value(job.sealedSecrets, text -> job.sealedSecrets = text))),
                         new SealedSecrets<>(
                                 transactions,
                                 workloads.instances(),
-                                instance -> instance.sealedSecrets,
-                                (instance, text) -> instance.sealedSecrets = text),
+                                instance -> List.of(
+                                        new Value(instance.sealedSecrets, text -> instance.sealedSecrets = text))),
                         new SealedSecrets<>(
                                 transactions,
                                 workloads.deployments(),
-                                service -> service.sealedSecrets,
-                                (service, text) -> service.sealedSecrets = text),
-                        new SealedSecrets<>(
-                                transactions,
-                                accounts,
-                                account -> account.sealedEndpointKey,
-                                (account, text) -> account.sealedEndpointKey = text)));
+                                service -> List.of(
+                                        new Value(service.sealedSecrets, text -> service.sealedSecrets = text))),
+                        new SealedSecrets<>(transactions, accounts, SealedSecrets::valuesOf)));
+    }
+
+    private static List<Value> valuesOf(Account account) {
+        List<Value> values = new ArrayList<>();
+        values.add(new Value(account.sealedEndpointKey, text -> account.sealedEndpointKey = text));
+        account.secrets.forEach((id, secret) ->
+                values.add(new Value(secret.sealed(), text -> account.secrets.put(id, secret.withSealed(text)))));
+        return values;
     }
 
     @Override
@@ -59,9 +64,14 @@ record SealedSecrets<T extends Document>(
         return transactions.transact(() -> {
             List<T> documents = table.after(after.map(Long::parseLong).orElse(0L), Batch.MAX_ROWS);
             for (T document : documents) {
-                Optional.ofNullable(getter.apply(document))
-                        .flatMap(text -> batch.reseal(JobSecrets.purpose(document), text))
-                        .ifPresent(text -> setter.accept(transactions.changed(document), text));
+                for (Value value : values.apply(document)) {
+                    Optional.ofNullable(value.text())
+                            .flatMap(text -> batch.reseal(JobSecrets.purpose(document), text))
+                            .ifPresent(text -> {
+                                transactions.changed(document);
+                                value.setter().accept(text);
+                            });
+                }
             }
             return documents.size() < Batch.MAX_ROWS
                     ? Optional.empty()

@@ -213,7 +213,7 @@ public final class Services {
         service.file = given.file();
         service.spec = read(given);
         service.env = given.env().orElse(Map.of());
-        service.sealedSecrets = given.secrets()
+        service.sealedSecrets = Optional.of(tasks.secretsOf(accountId, replica(given, given.maxPrice())))
                 .filter(secrets -> !secrets.isEmpty())
                 .map(secrets -> tasks.secrets().seal(purpose(service), secrets))
                 .orElse(null);

@@ -56,6 +56,12 @@ public final class LeaseUse {
     /** Whether its agent says that logins have left processes in it. */
     public boolean hasLoginProcesses;
 
+    /** Whether autostop waits for the processes that logins have left. */
+    public boolean waitsForLogins;
+
+    /** When its agent last reported that it does no work. */
+    public transient long reportedIdleS;
+
     /** The last real time at which this process saw a login on it. */
     public transient long loginS;
 

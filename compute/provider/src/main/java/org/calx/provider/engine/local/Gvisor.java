@@ -25,6 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userFlags, boolean hasHostSockets) {
     private static final String FILE = "gvisor.json";
+    private static final String INSTALL =
+            "install gVisor's current release from https://gvisor.dev/docs/user_guide/install/";
 
     /** The kernel has threads of its own for each process, and ends when it cannot make one. */
     private static final int HOST_THREADS_PER_PROCESS = 8;
@@ -94,8 +96,10 @@ record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userF
         boolean hasGpus = !limits.gpus().devices().isEmpty();
         // In the release of 2022, a blocking read of a host's socket fails with EAGAIN.
         if (!isCurrent && (hasGpus || limits.network().isPresent())) {
-            throw new ToolException(
-                    "this runsc is too old for GPUs and for outbound traffic; install Debian 13's package, or a current release of gVisor");
+            throw new ToolException("this runsc is too old for GPUs and for outbound traffic; " + INSTALL);
+        }
+        if (hasGpus) {
+            requireSupportedDriver(tools);
         }
         List<String> runsc = new ArrayList<>(List.of(
                 "nsenter",
@@ -112,6 +116,28 @@ record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userF
             runsc.addAll(List.of("--directfs=false", "--nvproxy=" + hasGpus));
         }
         return runsc;
+    }
+
+    /** Rejects a driver that runsc does not list, since it takes only exact versions. If either tool has no answer, the start decides. */
+    static void requireSupportedDriver(Tools tools) {
+        if (tools.find("nvidia-smi").isEmpty()) {
+            return;
+        }
+        List<String> installed = versions(tools, "nvidia-smi", "--query-gpu=driver_version", "--format=csv,noheader");
+        List<String> supported = versions(tools, "runsc", "nvproxy", "list-supported-drivers");
+        if (!supported.isEmpty() && !supported.containsAll(installed)) {
+            throw new ToolException("runsc does not support the driver " + installed.getFirst() + "; " + INSTALL
+                    + ", or a driver from: runsc nvproxy list-supported-drivers");
+        }
+    }
+
+    private static List<String> versions(Tools tools, String... command) {
+        return tools.attempt(List.of(command), "")
+                .text()
+                .lines()
+                .map(String::strip)
+                .filter(line -> line.matches("\\d+(\\.\\d+)+"))
+                .toList();
     }
 
     private static void adapt(ObjectNode spec, Layer layer, GpuAccess gpus) {

@@ -160,6 +160,11 @@ public final class LocalEngine implements Engine {
     }
 
     @Override
+    public Optional<Long> cpuMs(JobKey job) {
+        return run(job).first().map(CpuTime::ofTreeMs);
+    }
+
+    @Override
     public Set<Long> held() {
         return allocations.held();
     }

@@ -372,6 +372,23 @@ public final class GridApi {
                 .with("attempt", attempt);
     }
 
+    /** Lists the stored secrets that the caller can use, without their values. */
+    public static Request<List<SecretView>> getSecrets() {
+        return Request.of("private/grid.get_secrets", new TypeReference<List<SecretView>>() {});
+    }
+
+    /** Stores or replaces a secret for later workloads. Optional: shared. */
+    public static Request<SecretView> setSecret(String variable, String value) {
+        return Request.of("private/grid.set_secret", SecretView.class)
+                .with("variable", variable)
+                .with("value", value);
+    }
+
+    /** Deletes a stored secret. Optional: shared. */
+    public static Request<SecretView> deleteSecret(String variable) {
+        return Request.of("private/grid.delete_secret", SecretView.class).with("variable", variable);
+    }
+
     /** Returns what the account stores, and its quota. */
     public static Request<StorageView> getStorage() {
         return Request.of("private/grid.get_storage", StorageView.class);
@@ -382,12 +399,12 @@ public final class GridApi {
         return Request.of("private/grid.delete_uploads", StorageView.class);
     }
 
-    /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget. */
+    /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, rerun_failed. */
     public static Request<BatchPlan> planBatch(String file) {
         return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
     }
 
-    /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, max_total, archive, folder_sha256. */
+    /** Runs such a file, and returns its first job. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, rerun_failed, max_total, archive, folder_sha256. */
     public static Request<JobView> runBatch(String requestId, String file) {
         return Request.of("private/grid.run_batch", JobView.class)
                 .with("request_id", requestId)
@@ -431,13 +448,13 @@ public final class GridApi {
         return Request.of("public/grid.get_templates", new TypeReference<List<Template>>() {});
     }
 
-    /** Returns what starting an instance costs, and what limits it. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, volumes, needs. */
+    /** Returns what starting an instance costs, and what limits it. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, volumes, needs, stored_secrets, wait_for_work. */
     public static Request<InstanceQuote> getInstanceQuote(String name) {
         return Request.of("private/grid.get_instance_quote", InstanceQuote.class)
                 .with("name", name);
     }
 
-    /** Creates an instance, or starts it again with its disk. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, max_price, max_disk_per_day, is_waiting, volumes, needs. */
+    /** Creates an instance, or starts it again with its disk. Optional: template, image, model, gpus, tier, region, disk_gb, keep_days, command, ports, env, secrets, budget, idle_minutes, files_only, max_price, max_disk_per_day, is_waiting, volumes, needs, stored_secrets, wait_for_work. */
     public static Request<InstanceView> startInstance(String requestId, String name) {
         return Request.of("private/grid.start_instance", InstanceView.class)
                 .with("request_id", requestId)
@@ -459,7 +476,7 @@ public final class GridApi {
         return Request.of("private/grid.stop_instance", InstanceView.class).with("name", name);
     }
 
-    /** Stops an instance once it has been idle for some time. */
+    /** Stops an instance once it has been idle for some time. Optional: wait_for_work. */
     public static Request<InstanceView> setInstanceAutostop(String name, long idleMinutes) {
         return Request.of("private/grid.set_instance_autostop", InstanceView.class)
                 .with("name", name)
@@ -476,6 +493,13 @@ public final class GridApi {
         return Request.of("private/grid.set_storage_price", StoragePrice.class)
                 .with("cluster_id", clusterId)
                 .with("price", price);
+    }
+
+    /** Reports the leases whose cores and GPUs are idle, for autostop. */
+    public static Request<String> agentReportIdle(String secret, List<Long> leaseIds) {
+        return Request.of("public/grid.agent_report_idle", String.class)
+                .with("secret", secret)
+                .with("lease_ids", leaseIds);
     }
 
     /** Reports the instances' disks that the cluster has, and returns which to keep and delete. */
@@ -616,7 +640,7 @@ public final class GridApi {
                 .with("volume", volume);
     }
 
-    /** Releases a lease, for the usual fee, once it has been idle for some time. Optional: idle_minutes. */
+    /** Releases a lease, for the usual fee, once it has been idle for some time. Optional: idle_minutes, wait_for_work. */
     public static Request<LeaseView> setAutostop(long leaseId) {
         return Request.of("private/grid.set_autostop", LeaseView.class).with("lease_id", leaseId);
     }

@@ -22,6 +22,7 @@ final class Execution {
 
     final JobKey key;
     final Program program;
+    final Map<String, String> env;
     final List<Slot> slots;
     final long startS;
 
@@ -42,6 +43,7 @@ final class Execution {
 
     Execution(Job job, List<Slot> slots, long startS, Set<String> folder, Path inbox) {
         key = job.key();
+        env = job.order().env();
         program = Program.parse(job.order().command());
         this.slots = slots;
         this.startS = startS;

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Action;
@@ -33,7 +34,14 @@ final class JobUsers {
                 actions.of("job", 0.5, JobUsers::runRented, "run_job", "get_upload_ticket")
                         .basic(),
                 actions.of("job-on-lease", 0.6, JobUsers::runOnLease, "run_job", "submit_job", "upload_folder"),
-                actions.of("job-array", 0.08, JobUsers::runArray, "run_batch", "cancel_array"),
+                actions.of(
+                        "job-array",
+                        0.08,
+                        JobUsers::runArray,
+                        "run_batch",
+                        "cancel_array",
+                        "set_secret",
+                        "delete_secret"),
                 actions.of("job-deadline", 0.15, JobUsers::runWithDeadline, "run_batch"),
                 actions.of("job-cancel", 0.1, JobUsers::cancel, "cancel_job"),
                 actions.of("job-tidy", 0.15, JobUsers::tidy, "delete_outputs", "delete_volume", "delete_uploads"),
@@ -178,13 +186,37 @@ final class JobUsers {
     private static void runArray(Scene scene, Turn turn) {
         int hours = Draws.hours(turn, 12);
         int count = turn.random().nextInt(2, 5);
+        // A short program that fails leaves time for its retries.
+        Program program = turn.chance(0.4) ? Program.of(turn, "job", Draws.HOUR_S / 6, 1) : program(turn, hours);
         String batch = file(
-                        program(turn, hours),
+                        program,
+                        "secrets: [" + scene.secrets.store(turn, program) + "]",
+                        "retries: " + turn.random().nextInt(3),
                         "resources: {model: %s, gpus: %s, hours: %s}"
                                 .formatted(Draws.model(scene.world), Draws.gpus(turn), hours),
                         "image: registry.example/sweep:1",
                         "array: " + count)
                 + ", 'may_wait': true";
+        boolean reruns = turn.chance(0.5);
+        submitArray(scene, turn, batch, count, arrayId -> {
+            try {
+                if (reruns
+                        && scene.world
+                                .today()
+                                .isBefore(scene.world
+                                        .setup()
+                                        .firstDate()
+                                        .plusDays(scene.world.setup().days() - 1L))) {
+                    submitArray(scene, turn, batch + ", 'rerun_failed': " + arrayId, count, _ -> {});
+                }
+            } finally {
+                scene.secrets.delete(program);
+            }
+        });
+    }
+
+    /** Submits an array, and cancels what is left of it some hours later. */
+    private static void submitArray(Scene scene, Turn turn, String batch, int count, LongConsumer afterEnd) {
         BigDecimal maxTotal =
                 turn.call(GRID + "plan_batch", batch).get("max_total").decimalValue();
         scene.allow(turn, maxTotal.multiply(BigDecimal.valueOf(count)));
@@ -202,6 +234,7 @@ final class JobUsers {
                                 .findAny()
                                 .isEmpty())
                         .forEach(leaseId -> scene.deals.of(leaseId).quoted(null, maxTotal));
+                afterEnd.accept(first.get("job_id").asLong());
             }
         });
     }

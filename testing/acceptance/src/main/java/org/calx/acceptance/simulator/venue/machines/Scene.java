@@ -46,6 +46,7 @@ final class Scene {
     final History history;
     final WalkingAway walkingAway;
     final JobWatch jobs;
+    final SecretWatch secrets = new SecretWatch(this);
     final DeadlineWatch deadlines;
     final FileWatch files;
     final InstanceLimits limits;
@@ -81,6 +82,7 @@ final class Scene {
                 deals,
                 new DeliveredHours(this),
                 new IdleHours(this),
+                secrets,
                 new AskedPrices(this),
                 new RecoveredLeases(this),
                 new Bills(this),
