@@ -12,6 +12,7 @@ _TIME_FIELD = r"(.*(?:start|end|time|until|expires|created|due))_s"
 # A list that is not named here shows all of its fields.
 _COLUMNS = {
     "leases": "lease_id state model gpus provider simulated end_s price billed cost_so_far",
+    "runways": "workload lease_id per_hour until_s limit money_until_s budget_until_s",
 }
 # Their links and nested lists would not fit into a row.
 _AS_BLOCKS = ("endpoints", "services", "tenders")

@@ -113,6 +113,9 @@ def _print_leases(client: Client) -> None:
     for cost in running:
         if "warning" in cost:
             show(cost["warning"], False)
+    if costs and (runways := costs.get("runways")):
+        print()
+        show({"runways": runways}, False)
 
 
 def _call(client: Client, options: argparse.Namespace) -> int:

@@ -8,6 +8,7 @@ import { saveTable } from '../../screens/hedge/saveTable';
 import { GetCalx } from '../../screens/shared/GetCalx';
 import { MachineList } from './MachineList';
 import { Question } from './Question';
+import { type Runway, Runways } from './Runways';
 import { useMachineTexts } from './texts';
 
 interface BillPage {
@@ -34,7 +35,7 @@ function OwnMachines({ currency }: Info) {
   const { t, i, format, call, mayTrade } = useGrid();
   const { run, busy, fault } = useAction();
   const spending = usePolled<Spending>('private/grid.get_spending').value;
-  const accrued = usePolled<{ accrued: number }>('private/grid.get_costs').value?.accrued;
+  const { accrued, runways } = usePolled<{ accrued: number; runways?: Runway[] }>('private/grid.get_costs').value ?? {};
   const { billed = 0, held = 0, budget } = spending ?? {};
 
   const saveBill = async () => {
@@ -69,6 +70,7 @@ function OwnMachines({ currency }: Info) {
       <Question />
       <MachineList />
       <ServedModels />
+      <Runways runways={runways} />
       <UrlAccess />
       <Stats
         items={[

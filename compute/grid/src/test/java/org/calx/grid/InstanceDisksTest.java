@@ -149,7 +149,7 @@ class InstanceDisksTest extends InstanceTestBase {
         assertThat(offer(Map.of("listed", true, "end_s", endS)).disksUntilS()).contains(endS + 7 * DAY);
         create();
         host.pass(2 * HOUR + 1);
-        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
+        assertThat(box().state()).isEqualTo(InstanceState.WAITING);
         assertThat(box().keptUntilS()).isEqualTo(endS + 7 * DAY);
 
         host.jump(6 * DAY);
@@ -165,7 +165,7 @@ class InstanceDisksTest extends InstanceTestBase {
         create();
         NodeOffer node = offer(Map.of("listed", false));
         host.pass(HOUR + 1);
-        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
+        assertThat(box().state()).isEqualTo(InstanceState.WAITING);
         assertThat(box().keptUntilS())
                 .isBetween(market.nowS - 1 + 7 * DAY, node.disksUntilS().orElseThrow());
         assertThat(node.diskGb()).isEqualTo(10);

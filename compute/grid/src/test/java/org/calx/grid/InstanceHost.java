@@ -42,6 +42,11 @@ final class InstanceHost {
     /** What it then says. */
     Optional<String> failure = Optional.empty();
 
+    /** What it reports of the nodes that have not failed. */
+    NodeState state = NodeState.HEALTHY;
+
+    Integer temperatureC;
+    List<Syncing.Fault> faults = List.of();
     Plan plan = new Plan(List.of(), List.of());
 
     private final Market market;
@@ -88,7 +93,7 @@ final class InstanceHost {
         heartbeat();
         meter();
         plan = market.agents
-                .sync(new Syncing.Sync(secret, 0, List.of(), features))
+                .sync(new Syncing.Sync(secret, 0, faults, features))
                 .update()
                 .plan()
                 .orElseThrow();
@@ -128,8 +133,15 @@ final class InstanceHost {
         List<NodeHealth> health = Stream.of(
                         market.call(SELLER, "get_nodes", Map.of("cluster_id", clusterId), NodeView[].class))
                 .map(NodeView::name)
-                .map(name ->
-                        NodeHealth.of(name, failedNodes.contains(name) ? NodeState.FAILED : NodeState.HEALTHY, null))
+                .map(name -> new NodeHealth(
+                        name,
+                        failedNodes.contains(name) ? NodeState.FAILED : state,
+                        Optional.empty(),
+                        Optional.ofNullable(temperatureC),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()))
                 .toList();
         market.agents.heartbeat(new Heartbeat(secret, health));
     }

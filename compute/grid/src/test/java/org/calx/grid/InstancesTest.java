@@ -125,7 +125,7 @@ class InstancesTest extends InstanceTestBase {
     }
 
     @Test
-    void whenTheMoneyRunsOutItIsWarnedAndStoppedAndItsDiskIsPaidFor() {
+    void whenTheMoneyRunsOutItIsWarnedAndWaitsAndItsDiskIsPaidFor() {
         create();
         market.allow(ALICE, 0);
         host.pass(HOUR - InstanceHost.STEP_S);
@@ -133,9 +133,9 @@ class InstancesTest extends InstanceTestBase {
         assertThat(host.notices()).containsExactly("cannot_renew");
 
         host.pass(InstanceHost.STEP_S + 1);
-        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
-        assertThat(box().keptUntilS()).isEqualTo(Market.START.getEpochSecond() + HOUR + 7 * DAY);
-        assertThat(host.notices()).containsExactly("instance_stopped");
+        assertThat(box().state()).isEqualTo(InstanceState.WAITING);
+        assertThat(box().keptUntilS()).isEqualTo(Market.START.getEpochSecond() + HOUR + 8 * DAY);
+        assertThat(host.notices()).containsExactly("instance_waiting");
     }
 
     @Test

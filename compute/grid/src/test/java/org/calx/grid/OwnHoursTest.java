@@ -90,15 +90,15 @@ class OwnHoursTest extends OwnHoursTestBase {
     }
 
     @Test
-    void withoutCashItStopsWhenItsHoursAreGone() {
+    void withoutCashItWaitsWhenItsHoursAreGone() {
         LeaseView hours = rent(8, 0, 10);
         create("gpus", 8);
         market.allow(ALICE, 0);
         call("release", "lease_id", hours.leaseId());
         passSeconds();
 
-        assertThat(box().state()).isEqualTo(InstanceState.STOPPED);
-        assertThat(host.notices()).contains("instance_stopped");
+        assertThat(box().state()).isEqualTo(InstanceState.WAITING);
+        assertThat(host.notices()).contains("instance_waiting");
     }
 
     @Test

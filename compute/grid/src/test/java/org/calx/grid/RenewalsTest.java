@@ -25,9 +25,13 @@ import org.calx.grid.api.Renewing.Costs;
 import org.calx.grid.api.Renewing.LeaseCost;
 import org.calx.grid.api.Renewing.SetRenewal;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.cli.Buyer;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.internal.api.CostApi;
+import org.calx.grid.internal.api.CostApi.Runway;
+import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.NoParams;
@@ -126,6 +130,67 @@ class RenewalsTest extends MarketTestBase {
         assertThat(host.plan.jobs()).hasSize(1);
         assertThat(costs().accrued().add(market.billed(ALICE))).isEqualByComparingTo("6");
         assertThat(costs().accrued()).isPositive();
+    }
+
+    private Runway runway() {
+        return market.call(ALICE, "get_costs", new NoParams(), CostApi.Costs.class)
+                .runways()
+                .orElseThrow()
+                .getFirst();
+    }
+
+    private void keepCash(long amount) {
+        market.venue.done(market.venue.operator.withdraw(
+                ALICE, Currency.USD, (Market.DEPOSIT.longValue() - amount) * Currency.MICROS));
+    }
+
+    @Test
+    void aJobIsInterruptedWhenForecastAndContinuesWithinItsBudgetAfterAPayment() throws IOException {
+        keepCash(5);
+        run(TASK, "8");
+        host.pass(HOUR / 6);
+        assertThat(runway().moneyUntilS())
+                .as("5.00 pays for two whole hours")
+                .contains(START.getEpochSecond() + 2 * HOUR);
+        assertThat(runway().budgetUntilS()).contains(START.getEpochSecond() + 4 * HOUR);
+        assertThat(InstanceHost.notices(market, "runway")).containsExactly("money");
+
+        host.pass(3 * HOUR);
+        assertThat(market.lease(ALICE, 1).endS()).isEqualTo(START.getEpochSecond() + 2 * HOUR);
+        assertThat(market.call(ALICE, "get_job", Map.of("job_id", 1), JsonNode.class)
+                        .at("/job/message")
+                        .asString())
+                .contains("lacks the 2.00", "by 2027-01-22T14:00:00Z");
+        market.restart();
+        market.venue.done(market.venue.operator.deposit(ALICE, Currency.USD, 500 * Currency.MICROS));
+        host.pass(6 * HOUR);
+        assertThat(market.billed(ALICE)).isEqualByComparingTo("8");
+    }
+
+    @Test
+    void jobsShareTheMoneyAndEachLimitIsAnnouncedOnceFourDaysAhead() throws IOException {
+        keepCash(388);
+        run(TASK, null);
+        run(TASK, null);
+        host.pass(HOUR / 2);
+        assertThat(runway().untilS()).as("388.00 at 4.00 an hour").contains(START.getEpochSecond() + 97 * HOUR);
+        assertThat(InstanceHost.notices(market, "runway")).isEmpty();
+        host.pass(HOUR);
+        assertThat(InstanceHost.notices(market, "runway")).containsExactly("money");
+
+        market.call(ALICE, "set_budget", new SetBudget(Optional.of(new BigDecimal("200"))), JsonNode.class);
+        assertThat(runway().untilS()).contains(START.getEpochSecond() + 50 * HOUR);
+        market.call(ALICE, "set_renewal", new SetRenewal(1, new BigDecimal("61")), LeaseCost.class);
+        host.pass(HOUR / 6);
+        assertThat(InstanceHost.notices(market, "runway")).containsExactlyInAnyOrder("budget", "monthly_budget");
+
+        PrintStream out = new PrintStream(shown, true, UTF_8);
+        new Buyer(
+                        market.as(Caller.account(ALICE, "key")),
+                        market::work,
+                        new Terminal(out, out, InputStream.nullInputStream(), false, true))
+                .listLeases();
+        assertThat(shown.toString(UTF_8)).containsPattern("2.00 +2027-01-16.18:30Z? +budget");
     }
 
     @Test

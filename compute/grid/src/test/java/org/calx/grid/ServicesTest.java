@@ -243,6 +243,38 @@ class ServicesTest extends RelayTestBase {
         assertThat(nextProvider()).isEqualTo("cluster-2");
     }
 
+    @Test
+    void aSuccessorIsReadyOnAnotherNodeBeforeMaintenanceBegins() {
+        serve(FILE.replace("8}", "1}") + PROBE, Optional.empty());
+        long old = ready(until("it is ready", service -> service.state() == ServiceState.READY))
+                .getFirst();
+        String node = market.lease(ALICE, leaseOf(old)).nodes().getFirst().node();
+        long startS = market.nowS + 6_600;
+        Map<String, Object> downtime = Map.of("node", node, "start_s", startS, "end_s", startS + 3_600);
+        market.call(
+                Market.SELLER,
+                "announce_maintenance",
+                Map.of("cluster_id", 1, "max_credit", 0, "downtime", downtime),
+                JsonNode.class);
+
+        // The successor loads its model until shortly before the maintenance.
+        long successor = old + 1;
+        sick.add(successor);
+        for (int steps = 0; steps < 9; steps++) {
+            step(600);
+            assertThat(answers()).containsExactly("job " + old);
+        }
+        sick.clear();
+        until(
+                "only the successor is left",
+                service -> service.replicas().size() == 1 && ready(service).contains(successor));
+
+        assertThat(answers()).containsExactly("job " + successor);
+        assertThat(market.lease(ALICE, leaseOf(successor)).nodes().getFirst().node())
+                .isNotEqualTo(node);
+        assertThat(listening).hasSize(2);
+    }
+
     private String nextProvider() {
         market.skip(30);
         market.skip(1);

@@ -337,9 +337,10 @@ public final class Buyer {
         terminal.result(
                 spending,
                 () -> table(
-                        "BUDGET,BILLED THIS MONTH,HELD",
-                        List.of(spending),
-                        each -> List.of(each.budget(), each.billed(), each.held())));
+                                "BUDGET,BILLED THIS MONTH,HELD",
+                                List.of(spending),
+                                each -> List.of(each.budget(), each.billed(), each.held()))
+                        + CostsSoFar.of(client).runways());
     }
 
     /** Prints a month's bill as FOCUS CSV. */

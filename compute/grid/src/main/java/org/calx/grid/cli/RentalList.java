@@ -21,11 +21,11 @@ record RentalList(List<LeaseView> leases, List<JobView> jobs, List<InstanceView>
     }
 
     Map<String, Object> json() {
-        return Map.of("leases", leases, "jobs", jobs, "instances", instances, "costs", costs.costs());
+        return Map.of("leases", leases, "jobs", jobs, "instances", instances, "costs", costs.answer());
     }
 
     String leaseText() {
-        return leases.isEmpty() ? "No leases." : LeaseTable.of(leases, costs) + costs.warnings();
+        return leases.isEmpty() ? "No leases." : LeaseTable.of(leases, costs) + costs.warnings() + costs.runways();
     }
 
     String text() {

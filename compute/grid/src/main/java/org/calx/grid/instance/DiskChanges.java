@@ -114,16 +114,6 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
                 .orElse(home);
     }
 
-    /** Whether an instance that could pay has lost its machines to its provider's leaving, and can follow its disk elsewhere. */
-    boolean isEvicted(Instance instance, Lease lease) {
-        return lease.renewal != null
-                && lease.renewal.budgetMicros - lease.budgetedMicros() >= lease.renewal.priceMicros * lease.units
-                && lease.use.hasExpired
-                && lease.fault == null
-                && copies.isLeaving(instance)
-                && copies.canSave(instance);
-    }
-
     /** Whether a waiting instance should leave a free node for its account's idle hours. A failed save ends that. */
     boolean seeksOwnHours(Instance instance) {
         return instance.storage.problem == null

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -16,6 +15,7 @@ import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.state.UnclaimedItem;
 import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.internal.workloads.FailedStarts;
+import org.calx.grid.internal.workloads.Funds;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.money.Escrow;
@@ -195,6 +195,10 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     }
 
     private Optional<Runnable> waited(Instance instance) {
+        if (InstanceWaits.isResuming(instance)
+                && (grid.nowS() < instance.retryS || !grid.isActive(instance.accountId))) {
+            return Optional.empty();
+        }
         if (!grid.isActive(instance.accountId)) {
             return Optional.of(() -> stop(instance, "the account is restricted"));
         }
@@ -207,8 +211,9 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             return firstPlace(instance).map(_ -> () -> launch(instance));
         }
         String obstacle;
+        InstanceRentals.Place place;
         try {
-            InstanceRentals.Place place = rentals.home(instance, InstanceSpecs.needs(instance));
+            place = rentals.home(instance, InstanceSpecs.needs(instance));
             obstacle = place.obstacle()
                     .orElse(
                             place.priceMicros() <= instance.priceMicros || rentals.isPaid(instance, place)
@@ -218,10 +223,10 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         } catch (ApiException e) {
             return Optional.of(() -> stop(instance, e.param().orElse("") + " " + e.reason()));
         }
-        if (obstacle != null || instances.changes.seeksOwnHours(instance)) {
-            return instances.changes.waitStep(instance, obstacle);
-        }
-        return Optional.of(() -> launch(instance));
+        Optional<Runnable> next = obstacle != null || instances.changes.seeksOwnHours(instance)
+                ? instances.changes.waitStep(instance, obstacle)
+                : Optional.of(() -> launch(instance));
+        return next.map(step -> () -> waits().advance(instance, place, step));
     }
 
     private void launch(Instance instance) {
@@ -246,7 +251,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     private void ended(Instance instance) {
         Job job = grid.jobs.find(instance.jobId).orElseThrow();
         Lease lease = grid.leases.find(instance.leaseId).orElseThrow();
-        String reason = reason(job, lease);
+        String reason = InstanceWaits.reason(job, lease);
         boolean wasVenueAway = job.isCutShort
                 && grid.outages().outages().stream()
                         .anyMatch(away -> away.toS() > lease.startS && away.fromS() < lease.endS);
@@ -269,31 +274,17 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             if (instance.isSaved()) {
                 notify(instance, "disk_saved", instance.storage.copyDueS);
             }
-        } else if (job.isCutShort && (lease.use.isInterrupted || instances.changes.isEvicted(instance, lease))) {
-            instances.halt(instance, reason);
-            instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.budgetedMicros();
-            instance.priceMicros = lease.renewal.priceMicros;
-            grid.workloads.move(instance, InstanceState.WAITING, reason);
+        } else if (InstanceWaits.isInterrupted(instance, job, lease)) {
+            waits().begin(instance, lease, reason);
             notify(instance, "instance_waiting", instances.disk(instance).orElseThrow().endS);
         } else {
             stop(instance, reason);
         }
     }
 
-    private static String reason(Job job, Lease lease) {
-        if (lease.state == LeaseState.REJECTED) {
-            return lease.notes.getLast().text();
-        }
-        if (FailedStarts.isHostFault(job)) {
-            return job.message + "; this start costs nothing";
-        }
-        if (job.exitCode != null) {
-            return "its command ended with exit code " + job.exitCode + (job.message == null ? "" : ": " + job.message);
-        }
-        if (job.isCutShort && lease.renewal != null && lease.renewal.problem != null) {
-            return "its lease could not renew: " + lease.renewal.problem;
-        }
-        return Objects.requireNonNullElse(job.message, "its job has ended");
+    private InstanceWaits waits() {
+        Funds funds = new Funds(grid.runtime, grid.settings, grid.customers);
+        return new InstanceWaits(grid.clock, grid.workloads, instances, rentals, funds, grid.cardCredit);
     }
 
     private void stop(Instance instance, String reason) {

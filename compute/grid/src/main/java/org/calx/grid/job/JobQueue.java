@@ -2,11 +2,11 @@ package org.calx.grid.job;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,9 +14,9 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.state.Wish;
+import org.calx.grid.internal.workloads.Funds;
 import org.calx.grid.market.JobRentals;
 import org.calx.grid.protocol.Work.JobState;
-import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
@@ -24,7 +24,6 @@ import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Ownership;
 import org.calx.service.method.ApiException;
-import org.calx.view.margin.Withdrawable;
 
 /** Jobs that wait for machines, a volume or money. They have no lease, so they hold nothing and cost nothing. */
 public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes) {
@@ -147,8 +146,8 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
                 starts += obstacle.isEmpty() ? 1 : 0;
             }
             job.waitReason = obstacle.orElse(null);
-            if (job.isWaiting() && grid.nowS() >= grid.outages().endS(job.submittedS, MAX_WAIT.toSeconds())) {
-                grid.finish(job, JobState.FAILED, "it waited for " + MAX_WAIT.toDays() + " days: " + job.waitReason);
+            if (job.isWaiting() && job.serviceId == 0) {
+                limitWait(job);
             }
             if (job.isOpen()) {
                 claims.add(job);
@@ -156,6 +155,15 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             if (starts == MAX_STARTS_PER_TURN) {
                 return;
             }
+        }
+    }
+
+    private void limitWait(Job job) {
+        long endS = grid.outages().endS(job.submittedS, MAX_WAIT.toSeconds());
+        if (grid.nowS() >= endS) {
+            grid.finish(job, JobState.FAILED, "it waited for " + MAX_WAIT.toDays() + " days: " + job.waitReason);
+        } else if (job.hasRun && job.deadline == null && job.waitReason != null) {
+            job.waitReason += "; it continues if it can start by " + Instant.ofEpochSecond(endS);
         }
     }
 
@@ -177,8 +185,10 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             jobs.place(grid.changed(job), lease);
             volumes.give(job);
         } catch (ApiException e) {
-            if (Stream.of(GridErrors.NO_CAPACITY, GridErrors.OVER_BUDGET, GridErrors.LIMIT_REACHED)
-                    .anyMatch(e.error()::equals)) {
+            boolean isInterrupted = job.hasRun && job.isWaiting() && job.budgetMicros > 0;
+            if (isInterrupted
+                    || Stream.of(GridErrors.NO_CAPACITY, GridErrors.OVER_BUDGET, GridErrors.LIMIT_REACHED)
+                            .anyMatch(e.error()::equals)) {
                 return Optional.of(e.reason());
             }
             grid.finish(job, JobState.FAILED, e.reason());
@@ -208,32 +218,10 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
 
     /** A hold that the exchange would reject leaves a lease behind, so it is not asked for. */
     private void requireMoney(Job job, BigDecimal total, long cardCreditMicros) {
-        if (cardCreditMicros >= Amounts.micros("total", total)) {
-            return;
-        }
-        Account account = grid.accounts.get(job.accountId);
-        long pendingMicros = Stream.ofNullable(account)
-                .flatMap(own -> own.leases.stream())
-                .mapToLong(lease -> lease.pendingMicros)
-                .sum();
-        long allowedMicros = grid.runtime.venue().obligations().holds(job.accountId).stream()
-                .filter(hold -> hold.agentSenderId() == grid.runtime.client().senderId()
-                        && Objects.equals(hold.currency(), grid.settings.currency()))
-                .mapToLong(hold -> hold.allowanceMicros())
-                .sum();
-        long neededMicros = pendingMicros + Amounts.micros("total", total);
-        long freeMicros = grid.runtime
-                .venue()
-                .accounts()
-                .find(job.accountId)
-                .map(view -> Withdrawable.micros(view, grid.settings.currency()))
-                .orElse(0L);
-        if (freeMicros < neededMicros) {
-            throw GridErrors.OVER_BUDGET.because("the account lacks the " + total + " that its machines would hold");
-        }
-        if (allowedMicros < neededMicros) {
-            throw GridErrors.OVER_BUDGET.because(
-                    "the service's allowance is below the " + total + " that its machines would hold");
-        }
+        new Funds(grid.runtime, grid.settings, grid.customers)
+                .shortage(job.accountId, Amounts.micros("total", total), cardCreditMicros)
+                .ifPresent(reason -> {
+                    throw GridErrors.OVER_BUDGET.because(reason);
+                });
     }
 }

@@ -12,6 +12,7 @@ import org.calx.grid.api.Running.Submit;
 import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.internal.workloads.Accidents;
 import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.internal.workloads.JobLogs;
 import org.calx.grid.internal.workloads.Restarts;
@@ -202,7 +203,13 @@ public final class Jobs {
         return hasLostSecrets(job)
                 || lease != null
                         && lease.fault != null
+                        && !outlastsFault(job, lease)
                         && grid.nowS() >= grid.outages().endS(lease.faultS, MAX_FAULT_S);
+    }
+
+    /** A first start that an engine rejects may never work. Work that has begun, or can get other GPUs, waits. */
+    private boolean outlastsFault(Job job, Lease lease) {
+        return job.hasRun || lease.renewal != null && Accidents.isBroken(lease, grid.nowS());
     }
 
     private void finish(Job job, JobState state, String message) {

@@ -15,6 +15,7 @@ import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.money.LeaseMoney;
 import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.internal.workloads.Accidents;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.money.UserBudgets;
@@ -102,13 +103,23 @@ record Extensions(
             throw GridErrors.NO_CAPACITY.because("the provider has unlisted the nodes of lease " + lease.id
                     + ", or announced maintenance, for that time");
         }
+        if (isRenewal && Accidents.isUnusable(lease, lease.endS)) {
+            throw GridErrors.NO_CAPACITY.because("the machines of lease " + lease.id + " do not work");
+        }
         boolean free = placements.stream()
-                .allMatch(placement -> placement.node.isSellable(lease.grade, grid.clock)
-                        && isFree(placement, request.endS(), isRenewal));
+                .allMatch(
+                        placement -> isAvailable(placement, isRenewal) && isFree(placement, request.endS(), isRenewal));
         if (!free) {
             throw GridErrors.NO_CAPACITY.because("the nodes of lease " + lease.id + " are not free for that time");
         }
         return priced(lease, placements, request, isRenewal);
+    }
+
+    /** A workload stays on a node that is off the market, unless the title to its GPUs forbids any more rent. */
+    private boolean isAvailable(Placement placement, boolean isRenewal) {
+        return isRenewal
+                ? !placement.node.mixedOwners && !placement.node.reclaimed
+                : placement.node.isSellable(placement.lease.grade, grid.clock);
     }
 
     private Match priced(Lease lease, List<Placement> placements, Extend request, boolean isRenewal) {

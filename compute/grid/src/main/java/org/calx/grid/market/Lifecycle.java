@@ -59,6 +59,7 @@ public final class Lifecycle {
         requeues = new Requeues(
                 grid,
                 grid.clock,
+                grid.parties,
                 grid.clusters,
                 grid.leases,
                 grid.workloads,

@@ -200,6 +200,22 @@ record RenewalRules(
         return priceRefusal(lease);
     }
 
+    /** The price limit that a renewal must keep to after an offer's price, or at a higher rate of VAT. */
+    static Optional<Long> maxPriceMicros(Lease lease) {
+        return Optional.ofNullable(lease.maxPriceMicros)
+                .filter(_ -> lease.hasOfferPrice
+                        || lease.withHeldTaxMicros(lease.renewal.priceMicros) > lease.renewal.priceMicros)
+                .map(micros -> Math.max(micros, lease.renewal.acceptedPriceMicros));
+    }
+
+    /** Whether the next hour of a renewing lease costs more than its owner has accepted. */
+    boolean isAbovePriceLimit(Lease lease) {
+        long priceMicros = lease.withHeldTaxMicros(lease.renewal.priceMicros);
+        return lease.use.isOwnHoursOnly
+                || priceRefusal(lease).isPresent()
+                || maxPriceMicros(lease).filter(max -> max < priceMicros).isPresent();
+    }
+
     void warn(Lease lease, String problem) {
         if (lease.renewal == null || !problem.equals(lease.renewal.problem)) {
             leaseStates.note(lease, "it cannot renew: " + problem);

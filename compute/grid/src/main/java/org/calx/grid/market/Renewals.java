@@ -14,12 +14,15 @@ import org.calx.grid.api.Renting.Quote;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.LeaseUse;
+import org.calx.grid.internal.state.OfferCalendar;
+import org.calx.grid.internal.workloads.Accidents;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
 import org.calx.model.RejectReason;
 import org.calx.service.method.ApiException;
 
@@ -176,8 +179,14 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         }
         grid.changed(lease).renewal.wasNodeDown = lease.current(lease.endS).stream()
                 .anyMatch(placement -> placement.node != null && placement.node.isDown());
+        lease.renewal.lacksPlace = false;
         try {
             requireRenewable(lease, endS);
+            long offeredS = offeredUntilS(lease, lease.endS);
+            if (lease.jobs.getFirst().serviceId != 0 && offeredS > lease.endS) {
+                // A replica has no checkpoint to deliver, so it serves for as long as its node is there.
+                endS = Math.min(endS, offeredS);
+            }
             endS = new Places(grid, grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher)
                     .clearUntilS(lease, Math.min(endS, coveredS));
             if (endS == lease.endS) {
@@ -185,15 +194,37 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                 throw GridErrors.NO_CAPACITY.because(Places.describe(endS));
             }
             grid.actor.set(lease.accountId, lease.userId);
-            Optional<BigDecimal> maxPrice = Optional.ofNullable(lease.maxPriceMicros)
-                    .filter(_ -> lease.hasOfferPrice
-                            || lease.withHeldTaxMicros(lease.renewal.priceMicros) > lease.renewal.priceMicros)
-                    .map(micros -> Math.max(micros, lease.renewal.acceptedPriceMicros))
-                    .map(Amounts::decimal);
+            Optional<BigDecimal> maxPrice = RenewalRules.maxPriceMicros(lease).map(Amounts::decimal);
             leases.extensions.add(lease, new Extend(lease.id, endS, maxPrice), true);
         } catch (ApiException e) {
+            lease.renewal.lacksPlace = !GridErrors.OVER_BUDGET.equals(e.error()) && grid.isActive(lease.accountId);
             leases.renewals.warn(lease, e.reason());
         }
+    }
+
+    /**
+     * Whether a lease is known to lose its machines within an hour. A new workload rents an hour, and so is not put on
+     * the same machines. Internal: not a supported API.
+     */
+    public static boolean isLeaving(Lease lease, long nowS) {
+        long horizonS = nowS + STEP_S;
+        return Accidents.isBroken(lease, nowS)
+                || offeredUntilS(lease, nowS) < horizonS
+                || lease.jobs.stream().anyMatch(job -> job.displacedS != 0 && job.displacedS < horizonS)
+                || lease.renewal != null && lease.renewal.problem != null && lease.renewal.lacksPlace;
+    }
+
+    /** When a lease's nodes next go into maintenance, or are neither paid nor listed any more. */
+    private static long offeredUntilS(Lease lease, long fromS) {
+        long untilS = Tenancy.NEVER;
+        for (Placement placement : lease.current(fromS)) {
+            if (placement.node != null) {
+                OfferCalendar calendar = placement.node.cluster.calendar;
+                untilS = Math.min(untilS, calendar.nextMaintenanceS(placement.nodeName, fromS));
+                untilS = Math.min(untilS, Math.max(lease.endS, calendar.endS(placement.nodeName)));
+            }
+        }
+        return untilS;
     }
 
     /** From when its account has other hours for a rented lease's jobs. A workload's own lease goes on through such hours. */

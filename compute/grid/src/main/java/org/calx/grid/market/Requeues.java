@@ -4,24 +4,30 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Demand;
-import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Parties;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.WorkloadStates;
+import org.calx.grid.internal.workloads.Accidents;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
+import org.calx.service.method.ApiException;
 
-/** Sends a renewing job back to its account's queue when it has lost its machines, with what is left of its budget. */
+/**
+ * Decides whether a renewing workload ends with its hours or waits for others. Only its owner's limits and its owner's
+ * removal end it. A job waits in its account's queue, with what is left of its budget.
+ */
 record Requeues(
         Transactions transactions,
         GridClock clock,
+        Parties parties,
         Table<Cluster> clusters,
         Table<Lease> leaseTable,
         WorkloadStates workloadStates,
@@ -32,24 +38,33 @@ record Requeues(
 
     private static final long RETRY_HOLD_S = 300;
 
-    /** Whether a workload that could pay ends only for want of its nodes: they are sold, broken or in maintenance, or the venue was away. */
-    static boolean isInterrupted(Lease lease, long nowS) {
-        return lease.origin == Lease.Origin.JOB
-                && lease.renewal != null
-                && lease.budgetLeftS() >= Tenancy.STEP_S
-                && (lease.preemptedS > 0
-                        || lease.isDisplaced()
-                        || lease.renewal.wasNodeDown
-                        || lease.hasLapsed(nowS)
-                        || lease.current(lease.endS).stream()
-                                .anyMatch(placement -> placement.node != null
-                                        && (placement.node.isDown()
-                                                // One that was resumed or bought in cannot renew where it is.
-                                                || placement.costMicros != null
-                                                || placement.node.hasMaintenance(nowS, nowS + Tenancy.STEP_S)
-                                                || placement.fitsUntilS(
-                                                                nowS, nowS + Tenancy.STEP_S, lease.tier != Tier.SPOT)
-                                                        < nowS + Tenancy.STEP_S)));
+    private boolean isInterrupted(Lease lease, long nowS) {
+        if (lease.origin != Lease.Origin.JOB
+                || lease.renewal == null
+                || lease.budgetLeftS() < Tenancy.STEP_S
+                || parties.ownership().isOverdue(lease)) {
+            return false;
+        }
+        // The price of machines that it has lost says nothing about the next ones.
+        return hasLostMachines(lease, nowS)
+                || !leases.renewals.isAbovePriceLimit(lease) && isWithinMonthlyBudgets(lease);
+    }
+
+    private static boolean hasLostMachines(Lease lease, long nowS) {
+        return lease.preemptedS > 0
+                || Accidents.isUnusable(lease, nowS)
+                // One that was resumed or bought in cannot renew where it is.
+                || lease.current(nowS).stream().anyMatch(placement -> placement.costMicros != null);
+    }
+
+    private boolean isWithinMonthlyBudgets(Lease lease) {
+        parties.actor().set(lease.accountId, lease.userId);
+        try {
+            leases.checkBudget(lease.accountId, lease.withHeldTaxMicros(lease.renewal.priceMicros) * lease.units);
+            return true;
+        } catch (ApiException overBudget) {
+            return false;
+        }
     }
 
     /**
@@ -80,6 +95,8 @@ record Requeues(
             return true;
         }
         states.restart(job, job.message);
+        job.avoidedClusters = Accidents.isUnusable(lease, nowS) ? List.of(lease.clusterId) : List.of();
+        job.failureCause = null;
         lease.jobs.remove(job);
         job.leaseId = 0;
         job.wish = wish(lease, job);
@@ -93,7 +110,8 @@ record Requeues(
 
     /** The same machines for an hour, at no more than its price. */
     private static Wish wish(Lease lease, Job job) {
-        BigDecimal price = Amounts.decimal(lease.renewal.priceMicros);
+        BigDecimal price = Amounts.decimal(Math.min(
+                lease.renewal.priceMicros, RenewalRules.maxPriceMicros(lease).orElse(Long.MAX_VALUE)));
         Demand demand = new Demand(
                 lease.model,
                 lease.units,

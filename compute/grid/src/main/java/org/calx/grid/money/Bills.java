@@ -117,7 +117,7 @@ public final class Bills {
         if (account == null || account.budgetMicros == null) {
             return;
         }
-        long leftMicros = Math.max(0, account.budgetMicros - billedMicros(account) - account.heldMicros());
+        long leftMicros = budgetLeftMicros(account);
         if (micros > leftMicros) {
             throw GridErrors.OVER_BUDGET.because("this costs up to %s, and %s is left of the monthly budget of %s"
                     .formatted(
@@ -125,6 +125,11 @@ public final class Bills {
                             Amounts.decimal(leftMicros),
                             Amounts.decimal(account.budgetMicros)));
         }
+    }
+
+    /** What is left this month to an account that has a budget. Internal: not a supported API. */
+    public long budgetLeftMicros(Account account) {
+        return Math.max(0, account.budgetMicros - billedMicros(account) - account.heldMicros());
     }
 
     private long billedMicros(Account account) {

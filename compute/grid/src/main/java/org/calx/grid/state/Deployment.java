@@ -17,6 +17,9 @@ public final class Deployment extends Document {
     /** Counts its updates. */
     public int version;
 
+    /** The latest version of which a replica has been ready. Internal: not a supported API. */
+    public int servedVersion;
+
     public String file;
     public ServiceSpec spec;
     public Map<String, String> env = Map.of();
@@ -80,6 +83,9 @@ public final class Deployment extends Document {
 
         /** The real time since which it takes no new requests; 0 if it does. */
         public long drainingS;
+
+        /** Whether it is about to lose its machines, and so needs a successor. Internal: not a supported API. */
+        public boolean isLeaving;
     }
 
     /** The name of its endpoint. */

@@ -70,6 +70,12 @@ public final class Instance extends Document {
     /** What an interruption has left of its budget; null after a start by its buyer. */
     public Long leftBudgetMicros;
 
+    /** How many starts in a row have failed since it was interrupted. Internal: not a supported API. */
+    public int failedResumes;
+
+    /** The time before which it does not start again by itself. Internal: not a supported API. */
+    public long retryS;
+
     /** The price of its latest start, or the highest that it waits for. */
     public long priceMicros;
 

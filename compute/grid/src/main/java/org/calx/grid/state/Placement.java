@@ -1,5 +1,6 @@
 package org.calx.grid.state;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.Draw;
@@ -56,6 +57,7 @@ public final class Placement {
     }
 
     /** Whether its lease cannot work here now. Heat, and a fault of another lease's GPU, do not count. */
+    @JsonIgnore
     public boolean isUnusable() {
         return node.isDown() || lease.fault != null;
     }

@@ -16,6 +16,9 @@ public final class Renewal {
     /** Whether its last try found a node silent or failed, which may be back by the time that the lease is ended. */
     public boolean wasNodeDown;
 
+    /** Whether its last try failed for a reason that other machines could remove. Internal: not a supported API. */
+    public boolean lacksPlace;
+
     /** When to try again. */
     public transient long retryS;
 

@@ -61,7 +61,9 @@ public record Notice(
         /** A loan of units is recalled, needs cash or is closed out. Its subject is the loan. */
         UNIT_LOAN,
         /** A loan's GPUs have a new claim, or it breaches a covenant. Its subject is the loan. */
-        LOAN
+        LOAN,
+        /** A workload will reach a limit of money or budget within days. Its subject is its lease. */
+        RUNWAY
     }
 
     /** With nothing else. */

@@ -72,6 +72,7 @@ final class MailTexts {
                         "竞价租约 {id} 已被抢占\n其机器已分配给标准租约。没有机器的时间不计费。");
             case MAINTENANCE -> maintenance(state);
             case RENTAL_ENDING -> DiskTexts.of(state).orElseGet(() -> rental(state));
+            case RUNWAY -> RunwayTexts.of(state);
             case CONTRACT -> ContractTexts.of(state);
             case CARD -> card(state);
             case CASH -> AccountTexts.cash(state);
@@ -288,8 +289,8 @@ final class MailTexts {
             case "instance_waiting" ->
                 new Text(
                         "compute/instances",
-                        "An instance was interrupted\nIt starts again by itself when its node is free. Its disk (lease {id}) is kept until {due}.",
-                        "实例已中断\n节点空闲后将自动重新启动。其磁盘（租约 {id}）保留至 {due}。");
+                        "An instance was interrupted\nIt starts again by itself when there are machines and money. Its disk (lease {id}) is kept until {due}.",
+                        "实例已中断\n机器和资金就绪后将自动重新启动。其磁盘（租约 {id}）保留至 {due}。");
             case "service_halted" ->
                 new Text(
                         null,

@@ -6,11 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.workloads.Funds;
+import org.calx.grid.money.Bills;
+import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.service.account.HeldCashMove;
@@ -57,6 +62,21 @@ public record Overview(Grid grid, MonthUsage monthUsage) {
                                 lease.endS,
                                 lease.endS - grid.nowS()))
                         .toList());
+    }
+
+    /** Builds the forecast of how long the accounts' money and budgets last. */
+    public Runways runways(Bills bills, ToLongFunction<Deployment> serviceBudgetLeft) {
+        Funds funds = new Funds(grid.runtime, grid.settings, grid.customers);
+        return new Runways(
+                grid,
+                grid.clock,
+                grid.parties,
+                grid.leases,
+                funds,
+                grid.cardCredit,
+                bills,
+                new UserBudgets(grid),
+                serviceBudgetLeft);
     }
 
     /** Card credit, debts, and which of the held cash is security. Needs a transaction. */

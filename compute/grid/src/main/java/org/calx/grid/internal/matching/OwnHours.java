@@ -152,7 +152,7 @@ public record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
     public Optional<Placement> place(Node node, int units, long fromS, long toS) {
         if (node.isDown()
                 || node.state == NodeState.DRAINING
-                || node.hasMaintenance(fromS, fromS + 1)
+                || node.hasMaintenance(fromS, Math.min(toS, fromS + Tenancy.STEP_S))
                 || units == 0
                 || units > node.spec.units()) {
             return Optional.empty();

@@ -31,6 +31,9 @@ import org.calx.grid.api.internal.HoldRejection;
 import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.api.internal.WholePrice.Purchase;
+import org.calx.grid.internal.api.CostApi;
+import org.calx.grid.internal.api.CostApi.Runway;
+import org.calx.grid.internal.api.CostApi.RunwayLimit;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.job.JobQueue;
 import org.calx.grid.job.JobSpec;
@@ -98,14 +101,25 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                                         + service.conversions.allowanceMicros(caller.accountId())
                                         + service.grid.contractValues.allowanceMicros(caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));
+        declareCosts();
+    }
+
+    private void declareCosts() {
+        Optional<Long> untilS = Optional.of(Examples.END_S);
+        Runway runway =
+                new Runway("trainer", 17, PRICE, untilS, Optional.of(RunwayLimit.BUDGET), Optional.empty(), untilS);
         methods.stored(
                 query(
                         "get_costs",
                         READ,
-                        "Returns what the account's open leases have cost so far, billed or not.",
+                        "Returns what the account's open leases have cost so far, and how long money and budgets last.",
                         new NoParams(),
-                        new Costs(COST.accrued(), List.of(COST))),
-                (caller, _) -> costs(service.grid.accounts.get(caller.accountId())));
+                        new CostApi.Costs(new Costs(COST.accrued(), List.of(COST)), Optional.of(List.of(runway)))),
+                (caller, _) -> new CostApi.Costs(
+                        costs(service.grid.accounts.get(caller.accountId())),
+                        Optional.of(service.runways.of(caller.accountId()).stream()
+                                .limit(MAX_LISTED)
+                                .toList())));
     }
 
     private void declareHoldRejection() {

@@ -1,15 +1,15 @@
 package org.calx.grid.internal.serve;
 
+import static org.calx.grid.internal.serve.ReplicaCounts.isMissing;
+import static org.calx.grid.internal.serve.ReplicaCounts.wanted;
+
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.internal.Batching.Batch;
@@ -20,8 +20,11 @@ import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Parties;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Workloads;
+import org.calx.grid.internal.workloads.Accidents;
+import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.job.Batches;
 import org.calx.grid.job.TaskRunner;
+import org.calx.grid.market.Renewals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Deployment;
@@ -41,6 +44,9 @@ final class Replicas {
 
     private static final long PAUSE_S = 10;
     private static final long REFUSAL_PAUSE_S = 60;
+    /** The pause after a host has failed again. Each try uses up an hour's allowance, as running would. */
+    private static final long HOST_PAUSE_S = Amounts.HOUR_S;
+
     private static final long MAX_DRAIN_S = 300;
 
     /** How long new replicas avoid a cluster at which one has failed. */
@@ -153,6 +159,14 @@ final class Replicas {
             return;
         }
         stoppedSByJob.remove(job.id);
+        if (lease != null && isReady(replica) && replica.isLeaving != Renewals.isLeaving(lease, clock.nowS())) {
+            change(service, () -> replica.isLeaving = !replica.isLeaving);
+        }
+        checkHealth(service, replica, job);
+    }
+
+    private void checkHealth(Deployment service, Replica replica, Job job) {
+        long nowS = clock.realS();
         endpoints.target(job).ifPresent(target -> {
             ReplicaHealth health = healthByJob.compute(
                     job.id,
@@ -164,6 +178,9 @@ final class Replicas {
                         .relay()
                         .probe(ReplicaHealth.probe(replica.check, variables), target, replica.check.port());
             });
+            if (health.isReady() && replica.version > service.servedVersion) {
+                change(service, () -> service.servedVersion = replica.version);
+            }
             if (isProven && replica.version == service.version && service.failures > 0 && !hasFailed(service)) {
                 change(service, () -> service.failures = 0);
             }
@@ -187,7 +204,15 @@ final class Replicas {
 
     private void fail(Deployment service, Replica replica, String reason) {
         boolean wasStable = health(replica).filter(ReplicaHealth::isStable).isPresent();
-        if (!wasStable && replica.version == service.version && replica.drainingS == 0) {
+        Lease own = leases.get(replica.leaseId);
+        // An accident is no sign of a broken file, and must not halt the service.
+        boolean isAccident =
+                own != null && (Accidents.isBroken(own, clock.nowS()) || Accidents.isDown(own, clock.nowS()));
+        if (replica.version == service.servedVersion
+                && FailedStarts.isHostFault(workloads.jobs().find(replica.jobId).orElseThrow())) {
+            service.retryS = clock.realS()
+                    + (own != null && service.failedS.containsKey(own.clusterId) ? HOST_PAUSE_S : PAUSE_S);
+        } else if (!wasStable && !isAccident && replica.version == service.version && replica.drainingS == 0) {
             service.failures++;
             service.retryS = clock.realS() + PAUSE_S * Math.ceilDiv(service.failures, Math.max(1, wanted(service)));
         }
@@ -238,24 +263,8 @@ final class Replicas {
         }
     }
 
-    static int wanted(Deployment service) {
-        return service.wanted + service.spec.scaling().spare();
-    }
-
-    private static List<Replica> active(Deployment service, boolean isCurrent) {
-        return service.replicas.stream()
-                .filter(replica -> replica.drainingS == 0 && replica.version == service.version == isCurrent)
-                .toList();
-    }
-
-    /** Drains what is too much: an old replica for each new one that is ready, and those that a lower load has freed. */
     private void drain(Deployment service) {
-        List<Replica> current = active(service, true);
-        long ready = current.stream().filter(this::isReady).count();
-        Set<Replica> surplus = Stream.concat(
-                        beyond(current, wanted(service)).stream(),
-                        beyond(active(service, false), wanted(service) - ready).stream())
-                .collect(Collectors.toSet());
+        Set<Replica> surplus = ReplicaCounts.surplus(service, this::isReady);
         long nowS = clock.realS();
         for (Replica replica : List.copyOf(service.replicas)) {
             if (surplus.contains(replica)) {
@@ -266,18 +275,6 @@ final class Replicas {
                 change(service, () -> retire(service, replica, "it is no longer needed"));
             }
         }
-    }
-
-    /** All but so many, of which ready ones are kept first. */
-    private List<Replica> beyond(List<Replica> replicas, long kept) {
-        return replicas.stream()
-                .sorted(Comparator.comparing(replica -> !isReady(replica)))
-                .skip(Math.max(0, kept))
-                .toList();
-    }
-
-    private static boolean isMissing(Deployment service) {
-        return active(service, true).size() < wanted(service);
     }
 
     private static boolean hasFailed(Deployment service) {

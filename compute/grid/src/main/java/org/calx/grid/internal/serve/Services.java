@@ -272,6 +272,11 @@ public final class Services {
         return own(accountId).mapToLong(budgets::allowanceMicros).sum();
     }
 
+    /** What is left of a service's budget after all that is billed or held. */
+    public long budgetLeftMicros(Deployment service) {
+        return budgets.allowanceMicros(service);
+    }
+
     private Stream<Deployment> own(int accountId) {
         return grid.deployments.open().stream().filter(service -> service.accountId == accountId && service.isOpen());
     }
@@ -301,7 +306,7 @@ public final class Services {
                 service.name,
                 service.version,
                 service.isDeleted ? ServiceState.DELETED : halt.isPresent() ? ServiceState.HALTED : state(service),
-                service.isDeleted ? 0 : Replicas.wanted(service),
+                service.isDeleted ? 0 : ReplicaCounts.wanted(service),
                 service.replicas.stream().map(replicas::view).toList(),
                 Optional.of(service.lastJobId).filter(id -> id != 0),
                 halt.or(() -> Optional.ofNullable(service.message)),
@@ -314,6 +319,6 @@ public final class Services {
                 .anyMatch(replica -> replica.version == service.version && replicas.isReady(replica))) {
             return ServiceState.READY;
         }
-        return Replicas.wanted(service) == 0 ? ServiceState.IDLE : ServiceState.STARTING;
+        return ReplicaCounts.wanted(service) == 0 ? ServiceState.IDLE : ServiceState.STARTING;
     }
 }

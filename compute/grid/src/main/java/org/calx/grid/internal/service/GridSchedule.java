@@ -71,6 +71,7 @@ final class GridSchedule {
             service.carbon.refresh();
             service.savedFolders.doWork();
             service.indexFeed.doWork();
+            service.runways.doWork();
         }
         if (nowS / Amounts.HOUR_S != lastS / Amounts.HOUR_S) {
             boolean areOwnersKnown = service.grid.transact(service.unclaimedDesk::scanFiles);

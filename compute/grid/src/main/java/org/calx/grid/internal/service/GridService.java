@@ -19,6 +19,7 @@ import org.calx.grid.internal.accounts.Defaulters;
 import org.calx.grid.internal.accounts.Departure;
 import org.calx.grid.internal.accounts.MonthUsage;
 import org.calx.grid.internal.accounts.Overview;
+import org.calx.grid.internal.accounts.Runways;
 import org.calx.grid.internal.hedging.HedgeRequests;
 import org.calx.grid.internal.money.DealHolds;
 import org.calx.grid.internal.money.RentTax;
@@ -135,6 +136,7 @@ public final class GridService
     final Lifecycle lifecycle;
     final Forwards forwards;
     private final Departure departure;
+    public final Runways runways;
     private final MonthUsage monthUsage;
     private final Overview overview;
     public final DealHolds dealHolds;
@@ -197,6 +199,7 @@ public final class GridService
                 new Departure(grid, grid.customers, grid.clusters, grid.leases, grid.forwardDeals, grid.allWorkloads);
         monthUsage = new MonthUsage(grid, grid.clock, grid.settings, grid.leases, grid.conversions);
         overview = new Overview(grid, monthUsage);
+        runways = overview.runways(bills, services::budgetLeftMicros);
         dealHolds = new DealHolds(grid, grid.settings, grid.accounts, grid.leases, grid.forwardDeals, grid.cardCredit);
         leaseViews = new LeaseViews(grid.clock, grid.clusters, leases, carbon);
     }

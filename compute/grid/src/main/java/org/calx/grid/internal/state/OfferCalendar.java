@@ -37,6 +37,15 @@ public final class OfferCalendar {
         return Math.min(endsS.getOrDefault(ALL_NODES, Long.MAX_VALUE), endsS.getOrDefault(node, Long.MAX_VALUE));
     }
 
+    /** The start of a node's first maintenance that is not over at a time; {@link Long#MAX_VALUE} if there is none. */
+    public long nextMaintenanceS(String node, long atS) {
+        return maintenance.stream()
+                .filter(window -> window.overlaps(node, atS, Long.MAX_VALUE))
+                .mapToLong(Maintenance::fromS)
+                .min()
+                .orElse(Long.MAX_VALUE);
+    }
+
     /** Whether maintenance of a node is announced for any part of an interval. */
     public boolean hasMaintenance(String node, long fromS, long toS) {
         for (int i = 0; i < maintenance.size(); i++) {

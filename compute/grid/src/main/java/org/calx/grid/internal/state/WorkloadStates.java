@@ -37,6 +37,9 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
             job.startedS = clock.nowS();
         }
         transactions.changed(job).state = state;
+        if (state == JobState.RUNNING) {
+            job.failureCause = null;
+        }
         job.explain(leases.get(job.leaseId), message);
     }
 

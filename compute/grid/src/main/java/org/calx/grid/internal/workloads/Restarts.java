@@ -23,6 +23,9 @@ public record Restarts(
         WorkloadStates workloads,
         Table<Lease> leases,
         Table<Job> jobs) {
+    /** The pause before another try, after a host has failed to start a workload again. */
+    public static final long PAUSE_S = 300;
+
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
@@ -45,25 +48,44 @@ public record Restarts(
         if (job.interruptedS > 0) {
             return true;
         }
-        if (!isLost(job, report)) {
-            return false;
-        }
-        job.quickRestarts =
-                job.state != JobState.RUNNING || clock.nowS() - job.startedS < QUICK_S ? job.quickRestarts + 1 : 0;
-        if (job.quickRestarts > MAX_QUICK_RESTARTS) {
+        if (job.hasRun && job.deadline == null && isFailedByHost(report)) {
+            job.failureCause = FailureCause.HOST;
+            job.retryS = clock.nowS() + PAUSE_S;
+        } else if (!isKilledByHardware(job, report) && (!isLost(job, report) || countLoss(job) > MAX_QUICK_RESTARTS)) {
             return false;
         }
         workloads.interrupt(
                 job,
                 "its processes were lost; it starts again "
                         + (job.instanceId != 0 ? "with its disk" : "from its checkpoint, if it has one"));
-        job.awaitsOutputs = report.state() == JobState.CANCELLED;
+        job.awaitsOutputs = report.state() == JobState.CANCELLED
+                || isKilledByHardware(job, report) && report.exitCode().isPresent();
         leaseStates.note(
                 leases.get(job.leaseId),
                 (job.instanceId != 0 ? "its instance" : "job " + job.id) + " starts again: "
                         + report.message().orElse("its processes were lost"));
         restartIfDue(job);
         return true;
+    }
+
+    private static boolean isFailedByHost(ReportJob report) {
+        return report.state() == JobState.FAILED
+                && report.exitCode().isEmpty()
+                && FailureCause.decode(report.message()) == FailureCause.HOST;
+    }
+
+    /** A program whose GPU breaks exits with an error of its own. */
+    private boolean isKilledByHardware(Job job, ReportJob report) {
+        return report.state() == JobState.FAILED
+                && (job.hasRun || report.exitCode().isPresent())
+                && Accidents.isBroken(leases.get(job.leaseId), clock.nowS());
+    }
+
+    /** Returns how many attempts in a row were lost soon after their start. */
+    private int countLoss(Job job) {
+        job.quickRestarts =
+                job.state != JobState.RUNNING || clock.nowS() - job.startedS < QUICK_S ? job.quickRestarts + 1 : 0;
+        return job.quickRestarts;
     }
 
     /** A job that is killed has usually run out of memory, and would again. An instance is still a machine to work on. */
@@ -95,6 +117,10 @@ public record Restarts(
     private boolean isDue(Job job) {
         Lease lease = job.interruptedS == 0 ? null : leases.get(job.leaseId);
         if (lease == null || lease.preemptedS > 0 || lease.endS <= clock.nowS()) {
+            return false;
+        }
+        if (Accidents.isBroken(lease, clock.nowS())
+                || job.failureCause == FailureCause.HOST && clock.nowS() < job.retryS) {
             return false;
         }
         // Access to a disk's files needs none of the GPUs that may have failed.
