@@ -13,7 +13,14 @@ interface Maintenance {
   end_s: number;
 }
 
+interface GpuStatus {
+  gpu: string;
+  state: 'ready' | 'withheld' | 'unusable';
+  problem?: { cause: string; remedy: string; recovery: 'when_normal' | 'after_probe' | 'after_reset' };
+}
+
 interface NodeOffer {
+  gpus?: GpuStatus[];
   name: string;
   withdrawn?: string;
   listed: boolean;
@@ -91,6 +98,7 @@ export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency
               node.withdrawn ? (
                 <>
                   {o.withdrawn}: <ServerText text={node.withdrawn} />
+                  <GpuProblems gpus={node.gpus ?? []} />
                 </>
               ) : (
                 state(node)
@@ -124,6 +132,18 @@ export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency
         ]}
       />
     </>
+  );
+}
+
+function GpuProblems({ gpus }: { gpus: GpuStatus[] }) {
+  const o = useTranslated(OFFER_TEXTS);
+  return gpus.map(
+    ({ gpu, state, problem }) =>
+      problem && (
+        <div key={gpu}>
+          {`GPU ${gpu} (${o.gpuState[state]}): ${problem.cause}; ${problem.remedy}. ${o.recovery[problem.recovery]}`}
+        </div>
+      ),
   );
 }
 

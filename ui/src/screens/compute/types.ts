@@ -30,6 +30,7 @@ export interface Offer extends Provided {
   disk_gib?: number;
   has_network?: boolean;
   has_own_kernel?: boolean;
+  cuda_check?: 'passed' | 'unknown';
   gpu_architecture?: string;
   driver?: string;
   cuda?: string;

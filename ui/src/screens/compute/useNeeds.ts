@@ -9,6 +9,7 @@ const en = {
   internet: 'internet',
   noInternet: 'no internet',
   ownKernel: 'own kernel',
+  cudaUntested: 'CUDA untested',
   driver: 'driver',
 };
 const zh: typeof en = {
@@ -19,6 +20,7 @@ const zh: typeof en = {
   internet: '可联网',
   noInternet: '不可联网',
   ownKernel: '独立内核',
+  cudaUntested: 'CUDA 未经测试',
   driver: '驱动',
 };
 
@@ -31,7 +33,12 @@ export function useNeeds() {
   const describe = (offer: Offer) =>
     [
       [offer.has_network ? texts.internet : texts.noInternet, offer.has_own_kernel && texts.ownKernel, offer.processor],
-      [offer.gpu_architecture, offer.cuda && `CUDA ${offer.cuda}`, offer.driver && `${texts.driver} ${offer.driver}`],
+      [
+        offer.gpu_architecture,
+        offer.cuda && `CUDA ${offer.cuda}`,
+        offer.driver && `${texts.driver} ${offer.driver}`,
+        offer.cuda_check === 'unknown' && texts.cudaUntested,
+      ],
     ].map((parts) => parts.filter(Boolean).join(' · '));
   return { ...texts, describe };
 }

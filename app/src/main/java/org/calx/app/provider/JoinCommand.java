@@ -18,6 +18,9 @@ public final class JoinCommand implements Callable<Integer> {
     private ProviderOptions options;
 
     @Mixin
+    private GpuOption gpus;
+
+    @Mixin
     private SiteOptions site;
 
     @Mixin
@@ -74,7 +77,7 @@ public final class JoinCommand implements Callable<Integer> {
                     });
         }
         Provider.Registration done = options.with(provider -> gradeImage
-                .applyTo(provider)
+                .applyTo(gpus.applyTo(provider))
                 .join(
                         VenueUrl.of(url),
                         token,

@@ -4,9 +4,11 @@ import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.client.BuyerClient;
@@ -15,6 +17,8 @@ import org.calx.grid.protocol.internal.Availability;
 import org.calx.grid.protocol.internal.Availability.ClusterOffer;
 import org.calx.grid.protocol.internal.Availability.Downtime;
 import org.calx.grid.protocol.internal.Availability.OfferTerms;
+import org.calx.grid.protocol.internal.GpuHealth.GpuRecovery;
+import org.calx.grid.protocol.internal.GpuHealth.GpuStatus;
 import org.calx.provider.Check;
 import org.calx.provider.agent.Provider;
 import org.calx.service.method.ApiJson;
@@ -202,12 +206,31 @@ final class OfferCommands {
                                 .orElse("")
                         + (node.attestedGpus() == 0
                                 ? ""
-                                : "; " + node.attestedGpus() + " of " + node.units() + " GPUs attested")));
+                                : "; " + node.attestedGpus() + " of " + node.units() + " GPUs attested")
+                        + node.gpus().orElse(List.of()).stream()
+                                .map(OfferCommands::describe)
+                                .collect(Collectors.joining())));
         offer.maintenance()
                 .forEach(window -> text.append("\nmaintenance " + window.maintenanceId() + ": "
                         + window.node().orElse("all nodes") + " from " + Instant.ofEpochSecond(window.startS())
                         + until(Optional.of(window.endS()))));
         return text.toString();
+    }
+
+    private static String describe(GpuStatus gpu) {
+        String state = "\n  GPU " + gpu.gpu() + ": " + gpu.state().name().toLowerCase(Locale.ROOT);
+        return gpu.problem()
+                .map(problem -> state + ": " + problem.cause() + "\n    remedy:  " + problem.remedy()
+                        + "\n    returns: " + describe(problem.recovery()))
+                .orElse(state);
+    }
+
+    private static String describe(GpuRecovery recovery) {
+        return switch (recovery) {
+            case WHEN_NORMAL -> "as soon as its readings are normal";
+            case AFTER_PROBE -> "once the cause has gone and CUDA starts";
+            case AFTER_RESET -> "after a restart, the agent's reset, or your own reset and calx provider resume";
+        };
     }
 
     private static String until(Optional<Long> endS) {

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.provider.agent.Provider;
 import org.calx.provider.agent.RunningAgent;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,6 +17,9 @@ import picocli.CommandLine.Option;
 public final class RunAgentCommand implements Callable<Integer> {
     @Mixin
     private ProviderOptions options;
+
+    @Mixin
+    private GpuOption gpus;
 
     @Option(
             names = "--vacate",
@@ -49,7 +53,8 @@ public final class RunAgentCommand implements Callable<Integer> {
         if (!outbound && !blocked.isEmpty()) {
             throw new UserError(ExitCode.USAGE, "--block needs --outbound; without that, jobs reach no network");
         }
-        RunningAgent agent = options.with(provider -> {
+        RunningAgent agent = options.with(whole -> {
+            Provider provider = gpus.applyTo(whole);
             if (ownKernel != null) {
                 provider.setOwnKernel(ownKernel, outbound);
             }

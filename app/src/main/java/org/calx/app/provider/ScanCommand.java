@@ -19,6 +19,9 @@ public final class ScanCommand implements Callable<Integer> {
     private ProviderOptions options;
 
     @Mixin
+    private GpuOption gpus;
+
+    @Mixin
     private SiteOptions site;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -26,7 +29,7 @@ public final class ScanCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return print(options.with(provider -> provider.scan(site.site())), json);
+        return print(options.with(provider -> gpus.applyTo(provider).scan(site.site())), json);
     }
 
     /** @return the exit code */

@@ -14,6 +14,9 @@ public final class SelfTestCommand implements Callable<Integer> {
     private ProviderOptions options;
 
     @Mixin
+    private GpuOption gpus;
+
+    @Mixin
     private SiteOptions site;
 
     @Option(
@@ -27,6 +30,6 @@ public final class SelfTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return ScanCommand.print(options.with(provider -> provider.selfTest(site.site(), image)), json);
+        return ScanCommand.print(options.with(provider -> gpus.applyTo(provider).selfTest(site.site(), image)), json);
     }
 }

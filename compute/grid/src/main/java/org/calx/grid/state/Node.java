@@ -68,6 +68,9 @@ public final class Node extends Document {
     /** The units for which the venue pays, because they ran on during its outages. */
     public Timeline compensatedUnits = new Timeline();
 
+    /** Why it does not earn, as its provider was last notified; null if it earns. */
+    public String notifiedStop;
+
     public transient Cluster cluster;
     public transient long seenS;
 

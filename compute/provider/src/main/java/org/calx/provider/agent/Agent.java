@@ -69,7 +69,7 @@ final class Agent implements AutoCloseable {
         this.engine = engine;
         this.clock = clock;
         this.heartbeatS = heartbeatS;
-        journalFile = folder.resolve("journal.json");
+        journalFile = Journal.file(folder);
         journal = Disk.load(journalFile, Journal.class).orElseGet(Journal::new);
         stamps = new Stamps(folder, engine, journal);
         link = venue.stampedBy(stamps);
@@ -93,6 +93,7 @@ final class Agent implements AutoCloseable {
         outputs.close();
         folders.close();
         sessions.close();
+        nodes.care().close();
     }
 
     /** Whether the engine holds no lease. */
@@ -155,6 +156,7 @@ final class Agent implements AutoCloseable {
 
     /** Meters the time since the last cycle as the cycles that a simulation or a rehearsal has skipped would have. */
     void meterSkippedTime() {
+        nodes.onSkip(venueS());
         Meter.stepsS(nowS, venueS()).forEach(atS -> deliveries.meter(List.of(), nodes, atS));
         Meter.stepsS(nowS, venueS()).filter(_ -> !isOutOfSync).forEach(disks::meter);
     }
@@ -225,7 +227,7 @@ final class Agent implements AutoCloseable {
 
     private void readRuns() {
         runs = engine.runs().stream().map(journal.clock()::venue).toList();
-        nodes.onRuns(runs);
+        nodes.onRuns(runs, nowS);
     }
 
     private void reconcile() {
@@ -235,6 +237,8 @@ final class Agent implements AutoCloseable {
                 .stream()
                         .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
                         .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
+        Map<Long, String> gpuFaults = nodes.leaseFaults();
+        deliveries.onGpuFaults(gpuFaults, nodes.checkedS(), nowS);
         deliveries.meter(runs, nodes, nowS);
         Set<JobKey> ordered = (plan == null
                         ? runs.stream().map(Run::job)
@@ -250,7 +254,7 @@ final class Agent implements AutoCloseable {
                 steps.attempt("cancel " + run.job().name(), () -> engine.cancel(run.job()));
             }
         }
-        relay();
+        relay(gpuFaults.keySet());
         steps.attempt(
                 "save checkpoints", () -> outputs.checkpoint(plan == null ? List.of() : plan.jobs(), runs, details));
         busy.addAll(new EndedRuns(engine, journal, outputs, nodes, steps, this::save).collect(runs, wanted.keySet()));
@@ -267,7 +271,7 @@ final class Agent implements AutoCloseable {
                 .keySet()
                 .removeIf(leaseId ->
                         !wanted.containsKey(leaseId) && !journal.leases().containsKey(leaseId));
-        Map<Long, String> gpuFaults = nodes.leaseFaults();
+
         for (Assignment lease : holdings.inOrder(wanted.values(), nowS)) {
             folders.forget(lease.leaseId());
             if (!busy.contains(lease.leaseId())) {
@@ -282,13 +286,14 @@ final class Agent implements AutoCloseable {
     }
 
     /** Also jobs that have left the plan: their last output often has the result. */
-    private void relay() {
+    private void relay(Set<Long> brokenLeases) {
         Set<JobKey> known = new HashSet<>();
         for (Run run : runs) {
             Journal.Attempt attempt = journal.attempts().get(run.job().name());
             known.add(run.job());
-            if (attempt != null && !jobs.isRelayed(run.job())) {
-                boolean failed = hasFailed(attempt.slots());
+            if (attempt != null && !jobs.isRelayed(run.job()) && !nodes.isInDoubt(run.job())) {
+                boolean failed = hasFailed(attempt.slots())
+                        || brokenLeases.contains(run.job().leaseId());
                 steps.attempt("report " + run.job().name(), () -> {
                     // A buyer who sees the job end should find it on the bill.
                     if (run.hasEnded()) {
@@ -344,7 +349,7 @@ final class Agent implements AutoCloseable {
             return gpuFault;
         }
         try {
-            if (deliveries.prove(lease, own, nowS)) {
+            if (!nodes.care().isPending(lease.leaseId(), nowS) && deliveries.prove(lease, own, nowS)) {
                 new Submissions(jobs, outputs, journal, details, this::save, nowS).submit(lease, plan.jobs(), own);
             }
         } catch (ToolException e) {

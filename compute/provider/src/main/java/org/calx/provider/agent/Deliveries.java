@@ -2,6 +2,7 @@ package org.calx.provider.agent;
 
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.calx.grid.protocol.Syncing;
@@ -130,6 +131,24 @@ record Deliveries(Engine engine, Journal journal, Holdings holdings) {
         delivery.fault = fault;
     }
 
+    /** Sets the faults of leases whose GPUs have become unusable, and takes back the time since those were last known to work. */
+    void onGpuFaults(Map<Long, String> reasons, long fromS, long nowS) {
+        List<Long> fresh =
+                reasons.keySet().stream().filter(leaseId -> !hasFault(leaseId)).toList();
+        reasons.forEach(this::conclude);
+        for (Assignment lease : journal.leases().values()) {
+            boolean isLender = !holdings.without(lease, nowS, fresh::contains).equals(lease.slots());
+            if (fresh.contains(lease.leaseId()) || isLender) {
+                journal.meter()
+                        .lower(
+                                lease,
+                                delivered(lease.leaseId(), holdings.without(lease, nowS, this::hasFault)),
+                                fromS,
+                                nowS);
+            }
+        }
+    }
+
     /** The slots as they are metered: without units while the lease has a fault. */
     List<Slot> delivered(long leaseId, List<Slot> slots) {
         return !hasFault(leaseId)
@@ -156,7 +175,9 @@ record Deliveries(Engine engine, Journal journal, Holdings holdings) {
             Assignment lease = journal.leases().get(run.job().leaseId());
             Journal.Attempt attempt = journal.attempts().get(run.job().name());
             if (lease != null && attempt != null && lease.metering() == Metering.JOB) {
-                journal.meter().run(run, delivered(lease.leaseId(), attempt.slots()), nowS, nodes);
+                // The meter's lag must not carry the last seconds of a fault over to the time after it.
+                long untilS = hasFault(lease.leaseId()) ? nowS + Meter.ACCOUNTING_LAG_S : nowS;
+                journal.meter().run(run, delivered(lease.leaseId(), attempt.slots()), untilS, nodes);
             }
         }
     }

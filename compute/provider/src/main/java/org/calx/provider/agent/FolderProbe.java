@@ -18,6 +18,7 @@ import org.calx.table.TableFault;
 record FolderProbe(Path folder) implements Probe {
     static final String GRADE = "grade.json";
     private static final String PROCESSOR = "processor";
+    private static final String KERNEL_LOG = "kernel.log";
     private static final long MAX_AGE_S = 300;
 
     @Override
@@ -31,10 +32,10 @@ record FolderProbe(Path folder) implements Probe {
                         || name.equals(GRADE)
                         || name.equals(PROCESSOR)
                         || !Files.isRegularFile(file)
-                        || Files.size(file) == 0) {
+                        || Files.size(file) == 0 && !name.equals(KERNEL_LOG)) {
                     continue;
                 }
-                Report report = ToolOutput.read(file, List.of());
+                Report report = Files.size(file) == 0 ? Reading.QUIET_KERNEL : ToolOutput.read(file, List.of());
                 long ageS = nowS - Files.getLastModifiedTime(file).toInstant().getEpochSecond();
                 // An inventory or a log can be old; sensor readings cannot.
                 if (ageS > MAX_AGE_S

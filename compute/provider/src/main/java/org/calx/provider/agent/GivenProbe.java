@@ -13,6 +13,11 @@ record GivenProbe(SteppedAgent.Hardware hardware) implements Probe {
     }
 
     @Override
+    public boolean isOutdated(String node, Reading reading) {
+        return !reading.equals(read(node, 0));
+    }
+
+    @Override
     public Optional<Measurement> measurement(String node) {
         return Optional.of(hardware.measurement().apply(node));
     }

@@ -59,7 +59,7 @@ record Grader(Tools tools, Path folder, Site site) {
      * @throws ToolException if no way works
      */
     Measurement measure() {
-        Machine machine = Machine.detect(tools, site.cores()).withWholeCores(site.cores());
+        Machine machine = new GpuChoice(tools, folder).machine(site.cores()).withWholeCores(site.cores());
         if (machine.gpus().isEmpty() || !Machine.isRoot()) {
             return outside(machine);
         }

@@ -139,6 +139,13 @@ final class Holdings {
         Held wanted = new Held(journal.clock().local(lease), usable(lease, nowS));
         Held held = confirmed.get(leaseId);
         if (!wanted.equals(held)) {
+            boolean awaitsClearing = growth(lease, nowS) > 0
+                    && GpuCare.controlOf(engine)
+                            .filter(gpus -> !gpus.clearing().isEmpty())
+                            .isPresent();
+            if (awaitsClearing) {
+                return false;
+            }
             try {
                 engine.hold(wanted.lease, wanted.usable);
             } catch (ToolException e) {

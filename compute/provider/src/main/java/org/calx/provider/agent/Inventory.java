@@ -127,12 +127,13 @@ record Inventory(List<Check> checks, Optional<NodeSpec> spec) {
                         ? "save nvidia-smi -q -x, or the vendor's equivalent, in the node's telemetry folder"
                         : "turn off time-slicing, and give the engine every GPU"));
         List<String> products = gpus.stream().map(Gpu::product).distinct().toList();
-        checks.add(Check.require(
-                name + " model",
-                products.size() == 1 && products.getFirst() != null,
-                products,
-                "one known model",
-                "update the driver so that it names the card, and put only one model in a node"));
+        checks.add(
+                Check.require(
+                        name + " model",
+                        products.size() == 1 && products.getFirst() != null,
+                        products,
+                        "one known model",
+                        "update the driver so that it names the card, and rent out one model only; on a single machine, choose with --gpus"));
         boolean mig = gpus.stream().anyMatch(gpu -> gpu.is(Metric.MIG_ENABLED));
         checks.add(
                 Check.require(name + " MIG", !mig, mig ? "enabled" : "not enabled", "whole GPUs", "nvidia-smi -mig 0"));

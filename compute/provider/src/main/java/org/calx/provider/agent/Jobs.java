@@ -198,7 +198,8 @@ final class Jobs implements AutoCloseable {
             send(key, JobState.FAILED, null, Syncing.HOST_FAULT + Trial.output(engine, run), 0, new byte[0]);
             return;
         }
-        String message = run.state() == Run.State.LOST
+        boolean hasDiedWithGpu = onFailedNode && run.state() == Run.State.EXITED && run.exitCode() != 0;
+        String message = run.state() == Run.State.LOST || hasDiedWithGpu
                 ? FailureCause.NODE_LOST_MARKER
                 : Objects.equals(run.exitCode(), KILLED)
                         ? "it was killed, usually for using more than its lease's memory"

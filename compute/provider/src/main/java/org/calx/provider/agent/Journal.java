@@ -1,5 +1,6 @@
 package org.calx.provider.agent;
 
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +11,8 @@ import java.util.function.Consumer;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Disk;
+import org.calx.provider.engine.local.LocalEngine;
 
 /**
  * What the agent remembers through a crash, beside what its engine does.
@@ -45,6 +48,22 @@ record Journal(
 
     Journal() {
         this(new TreeMap<>(), new HashMap<>(), new HashMap<>(), new Meter(), new NodeWatch(), null, null);
+    }
+
+    static Path file(Path folder) {
+        return folder.resolve("journal.json");
+    }
+
+    /** Keeps the time in which the agent's own machine has restarted from being billed. Call it before the agent starts. */
+    static void noteBoot(Path folder, String bootId) {
+        Path last = folder.resolve("boot-id");
+        if (!Disk.text(last).orElse(bootId).equals(bootId)) {
+            Disk.load(file(folder), Journal.class).ifPresent(journal -> {
+                journal.meter.skipGap(LocalEngine.NODE);
+                Disk.save(file(folder), journal);
+            });
+        }
+        Disk.write(last, bootId);
     }
 
     /** Sends all that is metered. {@code saving} stores this journal. */

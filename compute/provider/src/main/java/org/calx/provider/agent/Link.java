@@ -26,6 +26,9 @@ import org.calx.grid.protocol.Health;
 import org.calx.grid.protocol.Signatures;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Usage;
+import org.calx.grid.protocol.internal.GpuHealth;
+import org.calx.grid.protocol.internal.GpuHealth.NodeGpus;
+import org.calx.grid.protocol.internal.GpuHealth.ReportGpus;
 import org.calx.provider.engine.JobKey;
 
 /** The venue, with the cluster's credentials: it signs, and splits what is too large for one call. */
@@ -113,19 +116,25 @@ record Link(Rpc rpc, DataLink data, String secret, long clusterId, SigningKey ke
     }
 
     void reportShares(List<Sizing.NodeShare> shares) {
-        describeNodes("shares", shares, batch -> new Sizing.ReportShares(secret, batch));
+        describeNodes("shares", shares, Sizing.MAX_NODES_PER_CALL, batch -> new Sizing.ReportShares(secret, batch));
     }
 
     void reportPlatforms(List<Sizing.NodePlatform> platforms) {
-        describeNodes("platforms", platforms, batch -> new Sizing.ReportPlatforms(secret, batch));
+        describeNodes(
+                "platforms", platforms, Sizing.MAX_NODES_PER_CALL, batch -> new Sizing.ReportPlatforms(secret, batch));
+    }
+
+    void reportGpus(List<NodeGpus> nodes) {
+        int maxGpus = nodes.stream().mapToInt(node -> node.gpus().size()).reduce(1, Math::max);
+        describeNodes("gpus", nodes, GpuHealth.MAX_GPUS_PER_CALL / maxGpus, batch -> new ReportGpus(secret, batch));
     }
 
     /** A venue of an earlier release has no such method, and sells the nodes without it. */
-    private <T> void describeNodes(String subject, List<T> nodes, Function<List<T>, Record> request) {
+    private <T> void describeNodes(String subject, List<T> nodes, int batchSize, Function<List<T>, Record> request) {
         try {
             inBatches(
                     nodes,
-                    Sizing.MAX_NODES_PER_CALL,
+                    batchSize,
                     batch -> rpc.call("public/grid.agent_report_" + subject, request.apply(batch), Outcome.class));
         } catch (RpcException e) {
             if (e.isTransient()) {

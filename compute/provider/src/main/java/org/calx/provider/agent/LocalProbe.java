@@ -7,18 +7,22 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.grade.CpuBenchmark;
 import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Measurement;
+import org.calx.provider.internal.PciAddress;
+import org.calx.provider.telemetry.Gpu;
+import org.calx.provider.telemetry.Metric;
 import org.calx.provider.telemetry.Report;
 import org.calx.provider.telemetry.ToolOutput;
 import org.calx.provider.telemetry.UnreadableOutput;
 
-/** Runs the vendors' tools that this machine has. */
-record LocalProbe(Tools tools, Path folder, boolean coresOnly) implements Probe {
+/** Runs the vendors' tools that this machine has, and leaves out the GPUs that are not rented out. */
+record LocalProbe(Tools tools, Path folder, boolean coresOnly, Optional<List<String>> chosen) implements Probe {
     /** Half the venue's usual silence timeout, so that it learns of the hang from the agent. */
     private static final Duration MAX_ANSWER = Duration.ofSeconds(30);
 
@@ -28,6 +32,10 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly) implements Probe 
             "amd-smi static --json",
             "amd-smi metric --json",
             "npu-smi info");
+
+    LocalProbe(Tools tools, Path folder, boolean coresOnly) {
+        this(tools, folder, coresOnly, new GpuChoice(tools, folder).addresses());
+    }
 
     @Override
     public Reading read(String node, long nowS) {
@@ -58,13 +66,13 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly) implements Probe 
                         .lines()
                         .filter(line -> line.contains("NVRM:"))
                         .toList();
-                if (!lines.isEmpty()) {
-                    reports.add(ToolOutput.parse(String.join("\n", lines)));
-                }
+                reports.add(lines.isEmpty() ? Reading.QUIET_KERNEL : ToolOutput.parse(String.join("\n", lines)));
             } catch (ToolException | UnreadableOutput e) {
                 gaps.add("the kernel log: " + e.getMessage());
             }
         }
+        chosen.ifPresent(addresses -> reports.replaceAll(report -> report.only(
+                text -> PciAddress.find(text).map(addresses::contains).orElse(true))));
         return new Reading(reports, gaps, driverFault);
     }
 
@@ -75,8 +83,10 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly) implements Probe 
 
     /** Measures the GPUs, or the cores if there are none. */
     Measurement measure(int cores, Duration each) {
-        int gpus = read("", Instant.now().getEpochSecond()).gpus().size();
-        return gpus > 0 ? GpuBenchmark.measure(tools, gpus) : CpuBenchmark.measure(cores, each);
+        List<Gpu> gpus = read("", Instant.now().getEpochSecond()).gpus();
+        String uuids = gpus.stream().map(gpu -> gpu.text(Metric.UUID)).collect(Collectors.joining(","));
+        Tools limited = chosen.isEmpty() ? tools : tools.with("CUDA_VISIBLE_DEVICES", uuids);
+        return gpus.isEmpty() ? CpuBenchmark.measure(cores, each) : GpuBenchmark.measure(limited, gpus.size());
     }
 
     @Override

@@ -2,7 +2,9 @@ package org.calx.provider.agent;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Enrolment.Joined;
@@ -15,6 +17,8 @@ import org.calx.provider.ToolException;
  * @param joined null until the venue has answered
  */
 record Membership(String url, String secret, Site site, Joined joined) {
+    private static final int SECRET_BYTES = 32;
+
     static Path file(Path folder) {
         return folder.resolve("membership.json");
     }
@@ -33,5 +37,11 @@ record Membership(String url, String secret, Site site, Joined joined) {
         } catch (IOException e) {
             throw new ToolException("read the signing key in " + folder, e);
         }
+    }
+
+    static String newSecret() {
+        byte[] bytes = new byte[SECRET_BYTES];
+        Environment.secureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 }

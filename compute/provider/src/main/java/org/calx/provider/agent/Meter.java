@@ -1,6 +1,7 @@
 package org.calx.provider.agent;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,31 @@ record Meter(
         }
     }
 
+    /** Starts a node's failure at an earlier time, and takes back what its leases have been metered since. */
+    void failSince(String node, Collection<Assignment> leases, long fromS, long nowS) {
+        if (isFailed(node)) {
+            return;
+        }
+        health(node, true, failuresS.getOrDefault(node, List.of()).stream().reduce(fromS, Math::max));
+        leases.stream()
+                .filter(lease ->
+                        lease.slots().stream().anyMatch(slot -> slot.node().equals(node)))
+                .forEach(lease -> lower(lease, List.of(new Slot(node, 0)), fromS, nowS));
+    }
+
+    /** Corrects metered time to fewer units. */
+    void lower(Assignment lease, List<Slot> delivered, long fromS, long toS) {
+        if (fromS < toS) {
+            delivered.forEach(slot -> intervals.add(
+                    new Interval(lease.leaseId(), slot.node(), fromS, toS, slot.units(), Optional.empty())));
+        }
+    }
+
+    /** Leaves the time since a node's reservations were last metered unbilled, however short it is. */
+    void skipGap(String node) {
+        cursorsS.keySet().removeIf(key -> key.endsWith("/" + node));
+    }
+
     boolean isFailed(String node) {
         return failuresS.getOrDefault(node, List.of()).size() % 2 == 1;
     }
@@ -108,11 +134,11 @@ record Meter(
 
     /** Takes back time that turned out not to have been delivered. */
     void erase(Assignment lease, long fromS, long toS) {
-        if (fromS < toS) {
-            lease.slots()
-                    .forEach(slot ->
-                            intervals.add(new Interval(lease.leaseId(), slot.node(), fromS, toS, 0, Optional.empty())));
-        }
+        lower(
+                lease,
+                lease.slots().stream().map(slot -> new Slot(slot.node(), 0)).toList(),
+                fromS,
+                toS);
     }
 
     /** The lease has left the engine. */

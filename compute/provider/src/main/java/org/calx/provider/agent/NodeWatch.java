@@ -3,133 +3,108 @@ package org.calx.provider.agent;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.internal.GpuHealth;
+import org.calx.grid.protocol.internal.GpuHealth.GpuState;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.telemetry.Finding;
 import org.calx.provider.telemetry.Metric;
-import org.calx.provider.telemetry.Report;
 import org.calx.provider.telemetry.Xid;
 
 /**
- * Decides each node's state. A hardware fault stays until the provider resumes the node, because a repaired node often
- * fails again and some faults vanish from telemetry by themselves.
+ * Decides each node's state from those of its GPUs.
  *
- * @param faults the reason, by node
- * @param seenXids the kernel's lines that have had their effect, by node
- * @param gpuFaults by node and PCI address, the faults that concern only the lease which has that GPU
+ * @param faults an older agent's failed nodes, which become {@code ledgers}
+ * @param seenXids the kernel's lines that have been dealt with, by node
+ * @param gpuFaults an older agent's nodes with failed GPUs, which become {@code ledgers}
+ * @param ledgers the faults of each node's GPUs
  */
 record NodeWatch(
-        Map<String, String> faults, Map<String, Set<String>> seenXids, Map<String, Map<String, String>> gpuFaults) {
-    static final int MAX_REASON = 200;
-    private static final Pattern BUS = Pattern.compile("(\\p{XDigit}{4}:\\p{XDigit}{2}:\\p{XDigit}{2})(\\.\\d)?$");
-
+        Map<String, String> faults,
+        Map<String, Set<String>> seenXids,
+        Map<String, Map<String, String>> gpuFaults,
+        Map<String, GpuLedger> ledgers) {
     NodeWatch {
-        gpuFaults = gpuFaults == null ? new HashMap<>() : gpuFaults;
+        ledgers = ledgers == null ? new TreeMap<>() : ledgers;
+        // The next reading finds an older agent's faults again, if they remain.
+        for (String node : faults.keySet()) {
+            ledgers.computeIfAbsent(node, _ -> new GpuLedger()).drainedByAgent = true;
+            seenXids.remove(node);
+        }
+        seenXids.keySet().removeAll(gpuFaults == null ? Set.of() : gpuFaults.keySet());
+        faults = Map.of();
+        gpuFaults = Map.of();
     }
 
     NodeWatch() {
-        this(new HashMap<>(), new HashMap<>(), null);
+        this(Map.of(), new HashMap<>(), null, null);
     }
 
-    void resume(String node) {
-        faults.remove(node);
-        gpuFaults.remove(node);
+    /** Cuts a text to the length that the venue takes. */
+    static String brief(String text) {
+        return text.substring(0, Math.min(text.length(), GpuHealth.MAX_TEXT_CHARS));
     }
 
-    /** @param soldGpus how many GPUs the node was registered with */
-    NodeHealth judge(Engine.Node node, Reading reading, int soldGpus) {
-        return judge(node, reading, soldGpus, _ -> false);
+    GpuLedger of(String node) {
+        return ledgers.computeIfAbsent(node, _ -> new GpuLedger());
     }
 
-    /** @param isTied whether the engine knows which lease has the GPU at a PCI address */
-    NodeHealth judge(Engine.Node node, Reading reading, int soldGpus, Predicate<String> isTied) {
-        String tenantFault = noteFaults(node.name(), reading, isTied);
-        Map<String, String> ofGpus = gpuFaults.getOrDefault(node.name(), Map.of());
-        int gpus = reading.gpus().size();
-        if (gpus > 0 && gpus < soldGpus && reading.gaps().isEmpty()) {
-            faults.putIfAbsent(node.name(), gpus + " of " + soldGpus + " GPUs answer");
-        } else if (gpus < soldGpus && reading.driverFault() != null) {
-            faults.putIfAbsent(
-                    node.name(),
-                    Stream.concat(ofGpus.values().stream(), Stream.of(reading.driverFault()))
-                            .collect(Collectors.joining("; ")));
-        } else if (!ofGpus.isEmpty() && ofGpus.size() >= soldGpus) {
-            faults.putIfAbsent(node.name(), String.join("; ", ofGpus.values()));
-        } else if (node.gpus() < soldGpus && node.availability() != Engine.Availability.DOWN) {
-            faults.putIfAbsent(
-                    node.name(), "the engine has " + node.gpus() + " of the " + soldGpus + " GPUs that are sold");
-        }
-        if (faults.containsKey(node.name()) || node.availability() == Engine.Availability.DOWN) {
-            return health(node, NodeState.FAILED, faults.getOrDefault(node.name(), node.reason()), reading);
-        } else if (node.availability() == Engine.Availability.DRAINED) {
-            return health(node, NodeState.DRAINING, node.reason(), reading);
-        } else if (!ofGpus.isEmpty()) {
-            return health(node, NodeState.DRAINING, String.join("; ", ofGpus.values()), reading);
-        } else if (!reading.gaps().isEmpty() || gpus < soldGpus) {
+    /** The events of a reading that have not been dealt with. A restart deals with all, since it empties the kernel's log. */
+    List<Xid> openXids(String node, Reading reading) {
+        Set<String> seen = seenXids.getOrDefault(node, Set.of());
+        return reading.reports().stream()
+                .flatMap(report -> report.xids().stream())
+                .filter(xid -> !seen.contains(xid.line()))
+                .toList();
+    }
+
+    /** Marks some events of a reading as dealt with, and returns those that were open. */
+    List<Xid> dismiss(String node, Reading reading, Predicate<Xid> which) {
+        List<Xid> xids = openXids(node, reading).stream().filter(which).toList();
+        xids.forEach(xid -> seenXids.computeIfAbsent(node, _ -> new HashSet<>()).add(xid.line()));
+        return xids;
+    }
+
+    /**
+     * The state of a node whose ledger has taken the reading.
+     *
+     * @param soldGpus how many GPUs the node was registered with
+     * @param isTied whether the engine knows which lease has the GPU at a PCI address
+     */
+    NodeHealth judge(Engine.Node node, Reading reading, int soldGpus, Predicate<String> isTied, long nowS) {
+        GpuLedger ledger = of(node.name());
+        Optional<String> reason = ledger.reason(nowS);
+        Optional<String> tenantFault =
+                dismiss(node.name(), reading, xid -> xid.finding(null).severity() == Finding.Severity.TENANT).stream()
+                        .map(xid -> xid.finding(null).found())
+                        .findFirst();
+        Set<String> unusable = ledger.gpusWith(fault -> fault.state(nowS) == GpuState.UNUSABLE);
+        if (node.availability() == Engine.Availability.DOWN
+                || unusable.contains(GpuFault.ALL)
+                || unusable.size() >= Math.max(1, soldGpus)
+                || !unusable.stream().allMatch(isTied)) {
+            return health(node, NodeState.FAILED, unusable.isEmpty() ? node.reason() : reason.orElseThrow(), reading);
+        } else if (reason.isPresent() || node.availability() == Engine.Availability.DRAINED && !ledger.drainedByAgent) {
+            return health(node, NodeState.DRAINING, reason.orElse(node.reason()), reading);
+        } else if (!reading.gaps().isEmpty() || reading.gpus().size() < soldGpus) {
             return health(
                     node,
                     NodeState.DRAINING,
                     reading.gaps().stream().findFirst().orElse("no telemetry"),
                     new Reading(List.of(), reading.gaps()));
         }
-        return health(node, tenantFault == null ? NodeState.HEALTHY : NodeState.TENANT_FAULT, tenantFault, reading);
-    }
-
-    /** @return a new error of a tenant's program, or null */
-    private String noteFaults(String node, Reading reading, Predicate<String> isTied) {
-        String tenantFault = null;
-        Set<String> seen = seenXids.computeIfAbsent(node, _ -> new HashSet<>());
-        for (Report report : reading.reports()) {
-            for (Xid xid : report.xids()) {
-                Finding finding = xid.finding(null);
-                boolean isNew = seen.add(xid.line());
-                if (isNew && finding.severity() == Finding.Severity.DRAIN) {
-                    note(node, xid.pciBusId(), finding.found(), isTied);
-                } else if (isNew && finding.severity() == Finding.Severity.TENANT) {
-                    tenantFault = finding.found();
-                }
-            }
-            report.gpus().stream()
-                    .filter(gpu -> gpu.is(Metric.MIG_ENABLED))
-                    .forEach(gpu -> note(
-                            node,
-                            gpu.text(Metric.PCI_BUS_ID),
-                            "MIG is enabled; run nvidia-smi -mig 0, then calx provider resume " + node,
-                            isTied));
-            for (Finding finding : report.findings()) {
-                if (finding.severity() == Finding.Severity.DRAIN
-                        && !finding.code().startsWith("xid_")) {
-                    String busId = finding.gpu() == null
-                            ? null
-                            : report.gpus().get(finding.gpu()).text(Metric.PCI_BUS_ID);
-                    note(node, busId, finding.code() + ": " + finding.found(), isTied);
-                }
-            }
-        }
-        return tenantFault;
-    }
-
-    private void note(String node, String busId, String reason, Predicate<String> isTied) {
-        Matcher bus = BUS.matcher(String.valueOf(busId).toLowerCase(Locale.ROOT));
-        if (bus.find() && isTied.test(bus.group(1))) {
-            gpuFaults
-                    .computeIfAbsent(node, _ -> new TreeMap<>())
-                    .putIfAbsent(bus.group(1), "GPU " + bus.group(1) + ": " + reason);
-        } else {
-            faults.putIfAbsent(node, reason);
-        }
+        return health(
+                node,
+                tenantFault.isEmpty() ? NodeState.HEALTHY : NodeState.TENANT_FAULT,
+                tenantFault.orElse(null),
+                reading);
     }
 
     private static NodeHealth health(Engine.Node node, NodeState state, String reason, Reading reading) {
@@ -137,7 +112,7 @@ record NodeWatch(
         return new NodeHealth(
                 node.name(),
                 state,
-                Optional.ofNullable(reason).map(text -> text.substring(0, Math.min(text.length(), MAX_REASON))),
+                Optional.ofNullable(reason).map(NodeWatch::brief),
                 reading.all(Metric.TEMPERATURE_C).map(all -> (int) all.max().orElseThrow()),
                 reading.all(Metric.POWER_W).map(all -> (int) Math.round(all.sum())),
                 reading.all(Metric.UTILISATION_PCT)

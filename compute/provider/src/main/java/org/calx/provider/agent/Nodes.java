@@ -15,16 +15,24 @@ import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.Health.NodeHealth;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.internal.GpuHealth.GpuRecovery;
+import org.calx.grid.protocol.internal.GpuHealth.GpuState;
+import org.calx.grid.protocol.internal.GpuHealth.NodeGpus;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.internal.PciAddress;
 
 /** The agent's work on nodes: it registers them, watches them, drains the failed ones and reports their health. */
 final class Nodes implements Meter.Power {
     private static final System.Logger LOG = System.getLogger(Nodes.class.getName());
     private static final long INVENTORY_S = 600;
+
+    /** A hung tool holds up the agent's cycle for its whole timeout, so it is called less often. */
+    private static final long HUNG_RETRY_S = 120;
 
     private final Engine engine;
     private final Probe probe;
@@ -40,7 +48,22 @@ final class Nodes implements Meter.Power {
     private final GradedGpus graded;
     private Map<String, String> changedGpus = Map.of();
     private final Map<String, Sizing.NodePlatform> platforms = new HashMap<>();
+    private final Map<String, NodeGpus> reportedGpus = new HashMap<>();
+    private final Heartbeats heartbeats = new Heartbeats();
+    private final GpuCare care;
     private String trialFailure;
+
+    /** The last time at which the GPUs were known to have no new fault. One that is found later counts from then. */
+    private long checkedS;
+
+    /** When the last watch ended. */
+    private long watchedS;
+
+    private long hungRetryS;
+
+    /** When the tools were last read. */
+    private long sampledS;
+
     private long readS;
     private long reportedS;
     private long inventoryS;
@@ -52,6 +75,7 @@ final class Nodes implements Meter.Power {
         this.resumeRequests = resumeRequests(folder);
         this.heartbeatS = heartbeatS;
         graded = new GradedGpus(folder);
+        care = new GpuCare(engine);
         // A node that fails its scan before the first cycle must still be reported, with the reason.
         graded.counts().forEach((node, count) -> journal.units().putIfAbsent(node, new Journal.Units(count, true)));
     }
@@ -59,6 +83,31 @@ final class Nodes implements Meter.Power {
     /** A file in this folder asks the agent to resume the node of its name. */
     static Path resumeRequests(Path folder) {
         return folder.resolve("resume");
+    }
+
+    GpuCare care() {
+        return care;
+    }
+
+    Heartbeats heartbeats() {
+        return heartbeats;
+    }
+
+    /** Whether the agent's own machine has a fault that would fail a trial. */
+    boolean hasLocalFault() {
+        return engine instanceof LocalEngine
+                && journal.watch().of(LocalEngine.NODE).faults.stream()
+                        .anyMatch(fault -> fault.problem().recovery() != GpuRecovery.WHEN_NORMAL);
+    }
+
+    /** From when a fault counts that the last watch has found. */
+    long checkedS() {
+        return checkedS;
+    }
+
+    /** Counts the time that a simulation or a rehearsal has skipped as checked. */
+    void onSkip(long nowS) {
+        checkedS = Math.max(checkedS, Math.min(nowS - heartbeatS, care.pendingSinceS()));
     }
 
     /** Takes the nodes that have failed a check of their grade. */
@@ -98,19 +147,25 @@ final class Nodes implements Meter.Power {
         occupied = names;
     }
 
-    /** Makes the next watch read the tools if a job has newly failed, since a GPU may be the cause. */
-    void onRuns(List<Run> runs) {
+    /** Makes the next watch read the tools and probe the GPUs if a job has newly failed, since a GPU may be the cause. */
+    void onRuns(List<Run> runs, long nowS) {
         Set<JobKey> failed = runs.stream()
                 .filter(run -> run.state() == Run.State.EXITED && run.exitCode() != 0)
                 .map(Run::job)
                 .collect(Collectors.toSet());
         readS = failedJobs.containsAll(failed) ? readS : 0;
+        failed.stream().filter(job -> !failedJobs.contains(job)).forEach(job -> care.doubt(job.leaseId(), nowS));
         failedJobs = failed;
+    }
+
+    /** Whether a job has failed, and it is not yet known whether its GPUs are the cause. */
+    boolean isInDoubt(JobKey job) {
+        return failedJobs.contains(job) && care.isPending(job.leaseId(), watchedS);
     }
 
     /** Registers new nodes and renewed grades. */
     void register(Link link, long nowS) {
-        if (nowS - inventoryS < INVENTORY_S) {
+        if (nowS - inventoryS < INVENTORY_S || care.isClearing()) {
             return;
         }
         List<NodeSpec> specs = engine.nodes().stream()
@@ -138,6 +193,7 @@ final class Nodes implements Meter.Power {
                 .toList());
         graded.remember(List.copyOf(registered.values()));
         platforms.clear();
+        reportedGpus.clear();
         inventoryS = nowS;
     }
 
@@ -151,28 +207,32 @@ final class Nodes implements Meter.Power {
     /** Asks the engine in every cycle while it holds leases, and the tools once in each heartbeat. */
     void watch(LongSupplier venueS) {
         long nowS = venueS.getAsLong();
-        for (Path request : Disk.list(resumeRequests)) {
-            Disk.delete(request);
-            engine.resume(request.getFileName().toString());
-            journal.watch().resume(request.getFileName().toString());
-            readings.clear();
+        long knownS = sampledS == 0 ? nowS - Meter.MAX_UNWATCHED_S : Math.min(sampledS, care.pendingSinceS());
+        checkedS = Math.min(nowS, Math.max(checkedS, knownS));
+        dismissRepaired(nowS);
+        if (readings.entrySet().stream().anyMatch(each -> probe.isOutdated(each.getKey(), each.getValue()))) {
             readS = 0;
-            inventoryS = 0;
         }
         if (nowS - readS >= heartbeatS) {
-            // A hung tool holds up the agent for its whole timeout, and its node stays failed until it is resumed.
-            readings.entrySet()
-                    .removeIf(reading -> reading.getValue().driverFault() == null
-                            || !journal.watch().faults().containsKey(reading.getKey()));
             readS = nowS;
+            if (!care.isClearing() && nowS >= hungRetryS) {
+                readings.clear();
+                sampledS = nowS;
+            }
         } else if (journal.leases().isEmpty()
-                && health.size() == journal.units().size()) {
+                && health.size() == journal.units().size()
+                && !(engine instanceof LocalEngine)) {
             return;
         }
         Map<String, Engine.Node> nodes = new HashMap<>();
-        engine.nodes().forEach(node -> nodes.put(node.name(), node));
+        try {
+            engine.nodes().forEach(node -> nodes.put(node.name(), node));
+        } catch (ToolException e) {
+            heartbeats.forget();
+            throw e;
+        }
         // A node can fail while the engine answers, and its time until then was delivered.
-        long answeredS = venueS.getAsLong();
+        watchedS = venueS.getAsLong();
         Map<String, NodeHealth> now = new TreeMap<>();
         journal.units()
                 .forEach((name, units) -> now.put(
@@ -183,21 +243,48 @@ final class Nodes implements Meter.Power {
                                         new Engine.Node(
                                                 name, 0, 0, 0, Engine.Availability.DOWN, "it has left the engine")),
                                 units,
-                                answeredS)));
+                                watchedS)));
         health = now;
     }
 
+    /** Dismisses the Xids of GPUs that have been reset, and of nodes that the provider has resumed. */
+    private void dismissRepaired(long nowS) {
+        Set<String> reset = care.takeResets();
+        if (!reset.isEmpty()) {
+            readings.forEach(
+                    (node, reading) -> journal.watch().dismiss(node, reading, xid -> PciAddress.find(xid.pciBusId())
+                            .filter(reset::contains)
+                            .isPresent()));
+            readS = 0;
+        }
+        for (Path request : Disk.list(resumeRequests)) {
+            String node = request.getFileName().toString();
+            Disk.delete(request);
+            journal.watch().dismiss(node, probe.read(node, journal.clock().localS(nowS)), _ -> true);
+            journal.watch().of(node).resume();
+            engine.resume(node);
+            hungRetryS = 0;
+            readS = 0;
+            inventoryS = 0;
+        }
+    }
+
     private NodeHealth judge(Engine.Node node, Journal.Units units, long nowS) {
-        Reading reading = readings.computeIfAbsent(
-                node.name(), name -> probe.read(name, journal.clock().localS(nowS)));
-        NodeHealth judged = journal.watch()
-                .judge(node, reading, units.gpus() ? units.count() : 0, busId -> engine.holders(node.name(), busId)
-                        .isPresent());
+        NodeWatch watch = journal.watch();
+        GpuLedger ledger = watch.of(node.name());
+        int soldGpus = units.gpus() ? units.count() : 0;
+        Reading reading = readings.get(node.name());
+        if (reading == null) {
+            reading = probe.read(node.name(), journal.clock().localS(nowS));
+            readings.put(node.name(), reading);
+            hungRetryS = reading.driverFault() != null && reading.gpus().size() < soldGpus ? nowS + HUNG_RETRY_S : 0;
+            ledger.observe(node, soldGpus, reading, watch.openXids(node.name(), reading), care.uncleared(), nowS);
+        }
+        care.advance(ledger, nowS);
+        NodeHealth judged = watch.judge(
+                node, reading, soldGpus, gpu -> engine.holders(node.name(), gpu).isPresent(), nowS);
         if (trialFailure != null && judged.state() == NodeState.HEALTHY) {
-            judged = NodeHealth.of(
-                    node.name(),
-                    NodeState.DRAINING,
-                    trialFailure.substring(0, Math.min(trialFailure.length(), NodeWatch.MAX_REASON)));
+            judged = NodeHealth.of(node.name(), NodeState.DRAINING, NodeWatch.brief(trialFailure));
         }
         if (changedGpus.containsKey(node.name()) && judged.state() == NodeState.HEALTHY) {
             judged = NodeHealth.of(node.name(), NodeState.DRAINING, changedGpus.get(node.name()));
@@ -207,6 +294,9 @@ final class Nodes implements Meter.Power {
                     node.name(), NodeState.DRAINING, "it keeps undelivered outputs; see calx provider output list");
         }
         boolean failed = judged.state() == NodeState.FAILED;
+        if (failed && node.availability() != Engine.Availability.DOWN) {
+            journal.meter().failSince(node.name(), journal.leases().values(), checkedS, nowS);
+        }
         journal.meter().health(node.name(), failed, nowS);
         NodeHealth before = health.get(node.name());
         NodeState state = judged.state();
@@ -216,32 +306,59 @@ final class Nodes implements Meter.Power {
                     .ifPresent(
                             reason -> LOG.log(Level.WARNING, "node " + node.name() + " is " + state + ": " + reason));
         }
-        if (failed && node.availability() == Engine.Availability.UP) {
-            try {
-                engine.drain(node.name(), judged.reason().orElse("failed"));
-            } catch (ToolException e) {
-                // The venue must still learn of the failure.
-                LOG.log(Level.WARNING, "cannot drain " + node.name() + ": " + e.getMessage());
-            }
-        }
+        follow(node, ledger, judged);
         return judged;
     }
 
-    /** The fault of each lease that has a faulty GPU on a node that otherwise works. */
+    /** Drains a failed node in its engine, and undoes that after the repair. */
+    private void follow(Engine.Node node, GpuLedger ledger, NodeHealth judged) {
+        boolean failed = judged.state() == NodeState.FAILED;
+        try {
+            if (failed && node.availability() == Engine.Availability.UP) {
+                ledger.drainedByAgent = true;
+                engine.drain(node.name(), judged.reason().orElse("failed"));
+            } else if (!failed && ledger.drainedByAgent) {
+                engine.resume(node.name());
+                ledger.drainedByAgent = false;
+                inventoryS = 0;
+            }
+        } catch (ToolException e) {
+            // The venue must still learn of the node's state.
+            LOG.log(Level.WARNING, "cannot drain or resume " + node.name() + ": " + e.getMessage());
+        }
+    }
+
+    /** The fault of each lease that has an unusable GPU on a node that otherwise works. */
     Map<Long, String> leaseFaults() {
-        Map<Long, String> faults = new HashMap<>();
-        journal.watch()
-                .gpuFaults()
-                .forEach((node, gpus) -> gpus.forEach((busId, reason) ->
-                        engine.holders(node, busId).orElse(Set.of()).forEach(leaseId -> faults.put(leaseId, reason))));
+        Map<Long, String> faults = new TreeMap<>();
+        journal.watch().ledgers().forEach((node, ledger) -> {
+            for (GpuFault fault : ledger.faults) {
+                if (fault.state(watchedS) == GpuState.UNUSABLE
+                        && !journal.meter().isFailed(node)) {
+                    String reason =
+                            "GPU " + fault.gpu() + ": " + fault.problem().cause();
+                    engine.holders(node, fault.gpu())
+                            .orElse(Set.of())
+                            .forEach(leaseId -> faults.putIfAbsent(leaseId, reason));
+                }
+            }
+        });
         return faults;
     }
 
     /** Sends fresh readings, and a change of state at once. A silent engine thus makes the cluster silent. */
     void report(Link link) {
+        List<NodeGpus> changed = health.keySet().stream()
+                .filter(node -> journal.units().get(node).gpus())
+                .map(node -> new NodeGpus(
+                        node, care.check(), journal.watch().of(node).statuses(watchedS)))
+                .filter(gpus -> !gpus.equals(reportedGpus.get(gpus.node())))
+                .toList();
+        link.reportGpus(changed);
+        changed.forEach(gpus -> reportedGpus.put(gpus.node(), gpus));
         if (reportedS != readS) {
             reportPlatforms(link);
-            link.heartbeat(List.copyOf(health.values()));
+            heartbeats.send(link, List.copyOf(health.values()));
             reportedS = readS;
         }
     }
@@ -251,7 +368,8 @@ final class Nodes implements Meter.Power {
         List<Sizing.NodePlatform> changed = health.keySet().stream()
                 .filter(node -> registered.containsKey(node)
                         && readings.containsKey(node)
-                        && readings.get(node).driverFault() == null)
+                        && (!journal.units().get(node).gpus()
+                                || !readings.get(node).gpus().isEmpty()))
                 .map(node -> new Sizing.NodePlatform(
                         node, readings.get(node).vendor(), readings.get(node).driver(), probe.processor(node)))
                 .filter(platform -> !platform.equals(platforms.get(platform.node())))

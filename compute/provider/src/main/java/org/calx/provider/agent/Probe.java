@@ -7,6 +7,11 @@ import org.calx.provider.grade.Measurement;
 interface Probe {
     Reading read(String node, long nowS);
 
+    /** Whether it knows, without running a tool, that a node has changed since a reading. */
+    default boolean isOutdated(String node, Reading reading) {
+        return false;
+    }
+
     /** The last result of {@code calx provider grade} on the node. */
     Optional<Measurement> measurement(String node);
 

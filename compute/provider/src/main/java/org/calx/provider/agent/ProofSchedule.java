@@ -43,6 +43,16 @@ final class ProofSchedule implements AutoCloseable {
         return lastFailed;
     }
 
+    /** The features that failed their last proof. It starts none. */
+    Set<String> lastFailed() {
+        return lastFailed;
+    }
+
+    /** Ends the pause before the next try. */
+    void retryNow() {
+        retryNs = Environment.nanoTime();
+    }
+
     private Set<String> prove() {
         try {
             proofs.run();

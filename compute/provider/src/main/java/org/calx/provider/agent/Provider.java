@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,8 +36,6 @@ import org.calx.provider.storage.StorageRules;
  * @param folder holds the cluster's secret, its signing key and the agent's state
  */
 public record Provider(Tools tools, Path folder) {
-
-    private static final int SECRET_BYTES = 32;
 
     /** How a cluster appears to buyers. */
     public record Listing(String name, String region, String interconnect, boolean simulated) {}
@@ -82,6 +79,11 @@ public record Provider(Tools tools, Path folder) {
         return enrol(url, token, site, listing);
     }
 
+    /** The same provider with only some NVIDIA GPUs, named by index or UUID, or with {@code all}. Joining or starting keeps the choice. */
+    public Provider withGpus(List<String> names) {
+        return new Provider(new GpuChoice(tools, folder).choose(names), folder);
+    }
+
     /** Checks the engine and every node. It needs no account and changes nothing. */
     public List<Check> scan(Site site) {
         Engine engine = site.engine(tools, folder);
@@ -117,6 +119,7 @@ public record Provider(Tools tools, Path folder) {
     public Registration join(String url, String token, Site site, Listing listing) {
         Engine engine = site.engine(tools, folder);
         require(engine.checks());
+        new GpuChoice(tools, folder).save(engine);
         Proofs.setSimulated(folder, listing.simulated());
         if (engine.held().isEmpty()) {
             SelfTest.trial(site.trialEngine(tools, folder)).ifPresent(reason -> {
@@ -163,7 +166,7 @@ public record Provider(Tools tools, Path folder) {
                         ExitCode.UNAVAILABLE,
                         "no node is graded and passes its checks; calx provider scan names the remedies");
             }
-            String secret = before.map(Membership::secret).orElseGet(Provider::newSecret);
+            String secret = before.map(Membership::secret).orElseGet(Membership::newSecret);
             Disk.save(
                     Membership.file(folder),
                     new Membership(
@@ -359,6 +362,8 @@ public record Provider(Tools tools, Path folder) {
                     .filter(node -> node.availability() == Engine.Availability.UP)
                     .forEach(node -> checks.addAll(new SelfTest(engine, node, image).run()));
             checks.addAll(new Proofs(tools, engine, folder).run());
+            GpuCare.controlOf(site.engine(tools, folder))
+                    .ifPresent(gpus -> checks.add(new CudaTrial(gpus, gpus.addresses()).check()));
         }
         return checks;
     }
@@ -385,11 +390,5 @@ public record Provider(Tools tools, Path folder) {
                             check.name() + ": " + check.found() + "; required: " + check.required() + "; remedy: "
                                     + check.remedy());
                 });
-    }
-
-    private static String newSecret() {
-        byte[] bytes = new byte[SECRET_BYTES];
-        Environment.secureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
     }
 }

@@ -7,6 +7,7 @@ import java.util.stream.DoubleStream;
 import org.calx.provider.telemetry.Gpu;
 import org.calx.provider.telemetry.Metric;
 import org.calx.provider.telemetry.Report;
+import org.calx.provider.telemetry.ToolOutput;
 
 /**
  * What all tools say of one node.
@@ -15,6 +16,9 @@ import org.calx.provider.telemetry.Report;
  * @param driverFault why the driver's own tool hangs or fails; null if it answers
  */
 record Reading(List<Report> reports, List<String> gaps, String driverFault) {
+    /** A kernel log that was read, and has no event of the driver. */
+    static final Report QUIET_KERNEL = ToolOutput.parse("NVRM: nothing");
+
     Reading(List<Report> reports, List<String> gaps) {
         this(reports, gaps, null);
     }
@@ -43,6 +47,10 @@ record Reading(List<Report> reports, List<String> gaps, String driverFault) {
                 .filter(gpus -> !gpus.isEmpty() && gpus.stream().allMatch(gpu -> gpu.number(metric) != null))
                 .findFirst()
                 .map(gpus -> gpus.stream().mapToDouble(gpu -> gpu.number(metric)));
+    }
+
+    boolean hasKernelLog() {
+        return reports.stream().anyMatch(report -> report.format().equals(QUIET_KERNEL.format()));
     }
 
     Optional<String> vendor() {

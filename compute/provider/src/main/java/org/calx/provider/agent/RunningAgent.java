@@ -19,6 +19,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.internal.DriverRoot;
 
 /** An agent on its own thread. A lock keeps a second one out of its folder. */
 public final class RunningAgent implements AutoCloseable {
@@ -36,6 +37,7 @@ public final class RunningAgent implements AutoCloseable {
 
     RunningAgent(Provider provider, Membership membership, Engine engine, Engine trials, boolean vacate) {
         proofs = new ProofSchedule(new Proofs(provider.tools(), trials, provider.folder()));
+        new GpuChoice(provider.tools(), provider.folder()).save(engine);
         FileChannel lock = lock(provider.folder());
         Environment.start(Thread.ofPlatform().name("calx-agent").unstarted(() -> {
             try (lock;
@@ -56,6 +58,8 @@ public final class RunningAgent implements AutoCloseable {
         Site site = membership.site();
         if (engine instanceof LocalEngine) {
             new DiskQuota(provider.tools(), folder).save();
+            Journal.noteBoot(folder, DriverRoot.bootId(provider.tools()));
+            new GpuChoice(provider.tools(), folder).rememberDevices(site.cores());
         }
         Link link = new Link(rpc, rpc, membership.secret(), membership.joined().clusterId(), Membership.key(folder));
         Agent agent = new Agent(
@@ -69,6 +73,8 @@ public final class RunningAgent implements AutoCloseable {
                 .filter(_ -> engine instanceof LocalEngine
                         && engine.nodes().getFirst().gpus() > 0)
                 .map(Attester::start);
+        Thread heartbeats =
+                agent.nodes().heartbeats().start(link, membership.joined().heartbeatS());
         try (agent;
                 proofs;
                 RelayLink relay = new RelayLink(membership.url(), link, engine, session -> {
@@ -78,6 +84,7 @@ public final class RunningAgent implements AutoCloseable {
             serve(agent, relay, engine, provider, site, vacate);
         } finally {
             attester.ifPresent(Thread::interrupt);
+            heartbeats.interrupt();
         }
     }
 
@@ -94,9 +101,22 @@ public final class RunningAgent implements AutoCloseable {
         long retryNs = renewalNs;
         // Each lease that is held has a trial of its own.
         boolean isProven = !agent.isIdle();
+        boolean hadFault = false;
         do {
-            agent.setUnproven(proofs.unproven(agent.isIdle()));
-            if (agent.isIdle() && (!isProven || agent.nodes().hasVoided()) && Environment.nanoTime() - retryNs >= 0) {
+            boolean hasFault = agent.nodes().hasLocalFault();
+            if (hadFault && !hasFault) {
+                // What has failed may have failed because of that fault.
+                retryNs = Environment.nanoTime();
+                proofs.retryNow();
+                agent.forgetFeatures();
+            }
+            hadFault = hasFault;
+            boolean areGpusBusy = agent.nodes().care().isBusy();
+            agent.setUnproven(hasFault || areGpusBusy ? proofs.lastFailed() : proofs.unproven(agent.isIdle()));
+            if (agent.isIdle()
+                    && !areGpusBusy
+                    && (!isProven || agent.nodes().hasVoided())
+                    && Environment.nanoTime() - retryNs >= 0) {
                 Optional<String> failure = isProven ? Optional.empty() : SelfTest.trial(engine);
                 isProven = failure.isEmpty();
                 agent.nodes().setTrialFailure(failure.orElse(null));
@@ -109,7 +129,10 @@ public final class RunningAgent implements AutoCloseable {
                 agent.cycle();
                 relay.follow(agent.reachable());
             }
-            if (agent.isIdle() && Environment.nanoTime() - renewalNs >= 0) {
+            if (agent.isIdle()
+                    && !hasFault
+                    && !agent.nodes().care().isBusy()
+                    && Environment.nanoTime() - renewalNs >= 0) {
                 renewalNs = Environment.nanoTime() + RENEWAL_NS;
                 measure(agent, () -> provider.renewGrade(site));
             }

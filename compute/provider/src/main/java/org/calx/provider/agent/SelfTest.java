@@ -24,9 +24,10 @@ import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
+import org.calx.provider.internal.CudaProbe;
 
 /** Rents a whole node from its engine as a buyer would, and runs a job on it. @param image null for the provider's own environment */
-record SelfTest(Engine engine, Engine.Node node, String image) {
+record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
     /** Above every lease of a venue. */
     private static final long LEASE_ID = 999_999_999_999L;
 
@@ -52,6 +53,10 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
             assert (ones @ ones).eq(256).all(), f"{device} gets a wrong product"
         print("%s", f"PyTorch {torch.__version__} on", f"{wanted} GPUs" if wanted else "the CPU")
         """.formatted(COMPUTED));
+
+    SelfTest(Engine engine, Engine.Node node, String image) {
+        this(engine, node, image, LEASE_ID);
+    }
 
     /** Why a trial job fails on the first node that is up; empty if it passes. The engine must be idle. */
     static Optional<String> trial(Engine engine) {
@@ -105,6 +110,17 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
         });
     }
 
+    /** Passes on what a brief script has printed, even if it fails, hangs or cannot be stopped. */
+    void observe(String script, Consumer<String> onOutput) {
+        withJob(script, MAX_TRIAL_S, job -> {
+            try {
+                return await(() -> ended(job), job, MAX_TRIAL_S);
+            } finally {
+                onOutput.accept(log(job));
+            }
+        });
+    }
+
     private String output(String script, long maxS) {
         return withJob(script, maxS, job -> {
             Trial.failure(engine, await(() -> ended(job), job, maxS)).ifPresent(reason -> {
@@ -127,7 +143,7 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
     private <T> T withJob(String script, long maxS, Function<Job, T> work) {
         long nowS = Instant.now().getEpochSecond();
         Assignment lease = new Assignment(
-                LEASE_ID,
+                leaseId,
                 "selftest",
                 node.gpus() > 0 ? "GPU" : Enrolment.CPU,
                 List.of(new Slot(node.name(), node.gpus() > 0 ? node.gpus() : node.cores())),
@@ -135,7 +151,8 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
                 nowS + 2 * maxS,
                 false,
                 Metering.JOB);
-        Job job = Trial.job(lease, 1, script);
+        // Without slots the trial leaves the GPUs alone, so only the probe judges them.
+        Job job = Trial.job(leaseId == CudaProbe.LEASE_ID ? Engine.withSlots(lease, List.of()) : lease, 1, script);
         try {
             release();
             engine.hold(lease);
@@ -191,14 +208,14 @@ record SelfTest(Engine engine, Engine.Node node, String image) {
     /** Also what an interrupted test has left. An engine refuses while a job is still ending. */
     private void release() {
         long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (engine.held().contains(LEASE_ID)) {
+        while (engine.held().contains(leaseId)) {
             try {
                 List<Run> live = engine.runs().stream()
-                        .filter(run -> run.job().leaseId() == LEASE_ID && !run.hasEnded())
+                        .filter(run -> run.job().leaseId() == leaseId && !run.hasEnded())
                         .toList();
                 live.forEach(run -> engine.cancel(run.job()));
                 if (live.isEmpty()) {
-                    engine.release(LEASE_ID);
+                    engine.release(leaseId);
                 } else if (System.nanoTime() - deadlineNs > 0) {
                     throw new ToolException("the trial job on " + node.name() + " does not stop");
                 }

@@ -59,7 +59,7 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     private Machine machine(Tools tools, Path folder) {
-        Machine machine = Machine.detect(tools, cores);
+        Machine machine = new GpuChoice(tools, folder).machine(cores);
         return Files.exists(Membership.file(folder)) && !Files.exists(wholeCores(folder))
                 ? machine
                 : machine.withWholeCores(cores);

@@ -18,6 +18,9 @@ public final class Trial {
     /** Where the job has a PyTorch for GPUs, it computes on each. A product of matrices of ones has a known value. */
     private static final String PRODUCT = """
         import importlib.util, sys
+        try: status = __import__("ctypes").CDLL("libcuda.so.1").cuInit(0)
+        except (ImportError, OSError, AttributeError): status = 0
+        if status in (802, 803): sys.exit(f"CUDA fails with error {status}: the fabric or the driver is not ready")
         if not importlib.util.find_spec("torch"): sys.exit()
         """ + Benchmark.DEVICES + """
         if kind == "cuda" and not (torch.version.cuda or torch.version.hip): sys.exit()

@@ -15,13 +15,14 @@ import org.calx.provider.Tools;
 /** The image in which an engine proves that it runs images. It is made of this machine's own programs, so it needs no registry. */
 public final class TrialImage {
     /** Engines build the image of this name instead of pulling it, and keep it until the name changes. */
-    public static final String NAME = "localhost/calx-trial:1";
+    public static final String NAME = "localhost/calx-trial:2";
 
     private static final List<String> PROGRAMS =
             List.of("sh", "cat", "cp", "dirname", "env", "grep", "id", "ln", "mkdir", "mv", "rm", "sed", "sleep", "tr");
 
-    /** What NVIDIA's libraries need of the C library. */
-    private static final List<String> C_LIBRARIES = List.of("libm.so.6", "libdl.so.2", "libpthread.so.0", "librt.so.1");
+    /** What NVIDIA's libraries and the agent's Java need. */
+    private static final List<String> C_LIBRARIES = List.of(
+            "libm.so.6", "libdl.so.2", "libpthread.so.0", "librt.so.1", "libz.so.1", "libstdc++.so.6", "libgcc_s.so.1");
 
     private static final Pattern PATH = Pattern.compile("/\\S+");
 

@@ -27,6 +27,7 @@ final class HealthRules {
         rules.flags();
         rules.numbers();
         rules.verdicts();
+        rules.fabric();
         return rules.findings;
     }
 
@@ -75,6 +76,20 @@ final class HealthRules {
         if (health != null && !"OK".equalsIgnoreCase(health)) {
             Severity severity = "Warning".equalsIgnoreCase(health) ? WATCH : DRAIN;
             add("vendor_health", severity, health, "OK", "run the vendor's diagnosis on this device");
+        }
+    }
+
+    /** Until a GPU has registered with the fabric, it is listed as usual, and CUDA fails with error 802. */
+    private void fabric() {
+        String state = gpu.text(Metric.FABRIC_STATE);
+        String result = "Completed".equalsIgnoreCase(state) ? gpu.text(Metric.FABRIC_STATUS) : state;
+        if (result != null && !result.matches("(?i)(NVML_)?Success|NVML_ERROR_NOT_SUPPORTED")) {
+            add(
+                    "fabric",
+                    DRAIN,
+                    "the NVLink fabric is not ready: " + result,
+                    "Completed, Success",
+                    "start nvidia-fabricmanager, whose version must be the driver's");
         }
     }
 

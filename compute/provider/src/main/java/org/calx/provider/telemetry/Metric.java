@@ -84,7 +84,11 @@ public enum Metric {
     /** The verdict of the vendor's tool or of gpu-burn. */
     VENDOR_HEALTH(Kind.TEXT, "health"),
     /** The median rate of gpu-burn's matrix products. */
-    MATMUL_GFLOPS(Kind.COUNT, "matmulgflops");
+    MATMUL_GFLOPS(Kind.COUNT, "matmulgflops"),
+    /** Whether the GPU has registered with the fabric manager of an NVSwitch machine. */
+    FABRIC_STATE(Kind.TEXT, "fabric/state fabricstate"),
+    /** The result of a completed registration. */
+    FABRIC_STATUS(Kind.TEXT, "fabric/status fabricstatus");
 
     /** How a value is read, and the largest that is physically possible. */
     enum Kind {

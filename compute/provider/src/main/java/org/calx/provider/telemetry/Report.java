@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** What one output of a tool says. A reader fills the parts that its tool has. */
 public final class Report {
@@ -47,6 +48,26 @@ public final class Report {
                     attached + " attached",
                     "query without -i; if a GPU is still missing, look for Xid 79 in the kernel log"));
         }
+    }
+
+    /**
+     * Returns a copy without some GPUs and their findings.
+     *
+     * @param isKept takes a GPU's PCI address as the tool printed it, or the text of a finding that has no listed GPU
+     */
+    public Report only(Predicate<String> isKept) {
+        Report kept = new Report(format);
+        kept.driverVersion = driverVersion;
+        gpus.stream().filter(gpu -> isKept.test(gpu.text(Metric.PCI_BUS_ID))).forEach(kept.gpus::add);
+        xids.stream().filter(xid -> isKept.test(xid.pciBusId())).forEach(kept.xids::add);
+        for (Finding each : findings) {
+            Integer position = each.gpu() == null ? null : kept.gpus.indexOf(gpus.get(each.gpu()));
+            if (position == null ? isKept.test(each.found()) : position >= 0) {
+                kept.findings.add(new Finding(
+                        position, each.code(), each.severity(), each.found(), each.required(), each.remedy()));
+            }
+        }
+        return kept;
     }
 
     public String format() {

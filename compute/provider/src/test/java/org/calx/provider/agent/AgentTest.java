@@ -77,13 +77,13 @@ class AgentTest extends AgentTestBase {
         pass(50);
 
         assertThat(engine.nodes().getFirst().reason()).contains("Xid 79");
-        assertThat(buyer.lease(lease.leaseId()).usedS()).isEqualTo(100 + HEARTBEAT_S);
+        assertThat(buyer.lease(lease.leaseId()).usedS()).isEqualTo(100);
 
         Disk.write(Disk.folder(Nodes.resumeRequests(folder), "rwx------").resolve("local"), "");
         cycle();
         pass(30);
         assertThat(engine.nodes().getFirst().availability()).isEqualTo(Engine.Availability.UP);
-        assertThat(buyer.lease(lease.leaseId()).usedS()).isEqualTo(100 + HEARTBEAT_S + 30);
+        assertThat(buyer.lease(lease.leaseId()).usedS()).isEqualTo(100 + 30);
     }
 
     @Test

@@ -111,12 +111,20 @@ abstract class AgentTestBase {
         restartAgent();
         cycle();
         agents.setPrice(new Enrolment.SetPrice(
-                SECRET, new Enrolment.Price(Enrolment.CPU, new BigDecimal("3.60"), false, Optional.empty(), 0)));
+                SECRET, new Enrolment.Price(model(), new BigDecimal("3.60"), false, Optional.empty(), 0)));
         buyer = new BuyerClient(as(Caller.account(BUYER, "key")), this::work);
         lease = buyer.call(
-                "rent", new Rent("rent", Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);
+                "rent", new Rent("rent", Demand.of(model(), 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);
         cycle();
         assertThat(engine.held()).containsExactly(lease.leaseId());
+    }
+
+    String model() {
+        return Enrolment.CPU;
+    }
+
+    Probe probe() {
+        return new FolderProbe(folder);
     }
 
     String gridConfig() {
@@ -200,8 +208,7 @@ abstract class AgentTestBase {
     }
 
     void restartAgent() {
-        agent = new Agent(
-                engine, new FolderProbe(folder), link, folder, HEARTBEAT_S, () -> now.plusSeconds(agentAheadS));
+        agent = new Agent(engine, probe(), link, folder, HEARTBEAT_S, () -> now.plusSeconds(agentAheadS));
     }
 
     void work() {

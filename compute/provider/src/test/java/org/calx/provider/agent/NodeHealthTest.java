@@ -71,7 +71,7 @@ class NodeHealthTest {
     }
 
     @Test
-    void aTenantsXidIsBilledAndAHardwareOneFailsTheNodeUntilItIsResumed() throws IOException {
+    void aTenantsXidIsBilledAndAHardwareOneFailsTheNodeUntilItRestarts() throws IOException {
         String crash = "[1.0] NVRM: Xid (PCI:0000:3b:00): 31, pid=1, MMU Fault\n";
         save("kernel.log", crash);
         assertThat(judge(nowS).state()).isEqualTo(NodeState.TENANT_FAULT);
@@ -81,7 +81,7 @@ class NodeHealthTest {
         assertThat(judge(nowS).state()).isEqualTo(NodeState.FAILED);
         assertThat(judge(nowS).state()).isEqualTo(NodeState.FAILED);
 
-        watch.faults().remove("n1");
+        save("kernel.log", "");
         assertThat(judge(nowS).state()).isEqualTo(NodeState.HEALTHY);
         save("kernel.log", "[3.0] NVRM: Xid (PCI:0000:3b:00): 119, Timeout\n");
         assertThat(judge(nowS).state()).isEqualTo(NodeState.FAILED);
@@ -94,7 +94,7 @@ class NodeHealthTest {
                 .satisfies(health -> assertThat(health.powerW()).isEmpty());
 
         save("gpus.csv", HEADER + FIRST);
-        assertThat(judge(nowS).reason()).contains("1 of 2 GPUs answer");
+        assertThat(judge(nowS).reason()).contains("1 of 2 GPUs answer; remedy: restart the machine");
     }
 
     @Test
@@ -131,7 +131,38 @@ class NodeHealthTest {
     }
 
     private NodeHealth judge(long atS) {
-        return watch.judge(NODE, new FolderProbe(folder).read("n1", atS), 2);
+        return judge(NODE, new FolderProbe(folder).read("n1", atS), atS);
+    }
+
+    /** As on a cluster, where no probe runs. */
+    private NodeHealth judge(Engine.Node node, Reading reading, long atS) {
+        watch.of("n1").observe(node, 2, reading, watch.openXids("n1", reading), Map.of(), atS);
+        new GpuCare(null).advance(watch.of("n1"), atS);
+        return watch.judge(node, reading, 2, _ -> false, atS);
+    }
+
+    @Test
+    void aSlowdownFailsTheNodeOnlyOnceItLasts() throws IOException {
+        String slowed = "uuid, name, clocks_event_reasons.hw_slowdown\nGPU-a, H100, Active\nGPU-b, H100, Not Active\n";
+        save("gpus.csv", slowed);
+        assertThat(judge(nowS).state()).isEqualTo(NodeState.DRAINING);
+        assertThat(judge(nowS + 300).state()).isEqualTo(NodeState.FAILED);
+        save("gpus.csv", slowed.replace(", Active", ", Not Active"));
+        assertThat(judge(nowS + 310).state()).isEqualTo(NodeState.HEALTHY);
+    }
+
+    @Test
+    void aReleasedAgentsFaultIsFoundAgainAndItsDrainIsUndone() throws IOException {
+        String xid = "[2.0] NVRM: Xid (PCI:0000:3b:00): 119, Timeout";
+        Disk.save(
+                folder.resolve("watch.json"),
+                Map.of("faults", Map.of("n1", "Xid 119"), "seen_xids", Map.of("n1", List.of(xid))));
+        save("kernel.log", xid);
+        NodeWatch older =
+                Disk.load(folder.resolve("watch.json"), NodeWatch.class).orElseThrow();
+        assertThat(older.openXids("n1", new FolderProbe(folder).read("n1", nowS)))
+                .hasSize(1);
+        assertThat(older.of("n1").drainedByAgent).isTrue();
     }
 
     private void save(String name, String text) throws IOException {
@@ -147,8 +178,9 @@ class NodeHealthTest {
     @Test
     void anEngineWithoutTheSoldGpusFailsTheNode() {
         Engine.Node rebooted = new Engine.Node("n1", 0, 16, 256_000, Engine.Availability.UP, "");
-        assertThat(watch.judge(rebooted, new FolderProbe(folder).read("n1", nowS), 2)
-                        .reason())
+        assertThat(judge(rebooted, new FolderProbe(folder).read("n1", nowS), nowS)
+                        .reason()
+                        .orElseThrow())
                 .contains("the engine has 0 of the 2 GPUs that are sold");
     }
 
@@ -158,7 +190,7 @@ class NodeHealthTest {
         save("dmesg", "#!/bin/sh\necho '[2.0] NVRM: Xid (PCI:0000:3b:00): 119, Timeout'\n");
         Disk.list(folder.resolve("n1")).forEach(file -> file.toFile().setExecutable(true));
         Tools tools = new Tools(Map.of("PATH", folder.resolve("n1") + ":/usr/bin:/bin"), Duration.ofSeconds(3));
-        NodeHealth health = watch.judge(NODE, new LocalProbe(tools, folder, false).read("n1", nowS), 2, _ -> true);
+        NodeHealth health = judge(NODE, new LocalProbe(tools, folder, false).read("n1", nowS), nowS);
         assertThat(health.state()).isEqualTo(NodeState.FAILED);
         assertThat(health.reason().orElseThrow()).contains("Xid 119", "nvidia-smi did not answer");
     }

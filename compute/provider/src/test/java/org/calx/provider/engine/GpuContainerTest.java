@@ -17,6 +17,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.TrialImage;
+import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,18 @@ class GpuContainerTest extends ContainerTestBase {
         release(lease.leaseId());
     }
 
+    private void awaitClearing() {
+        Poll.until(
+                "the GPUs are cleared",
+                () -> ((LocalEngine) engine()).gpus().orElseThrow().clearing().isEmpty());
+    }
+
+    @Override
+    void release(long leaseId) {
+        super.release(leaseId);
+        awaitClearing();
+    }
+
     /** The form that NVIDIA's toolkit writes from 1.19.1 on, which Podman before 5 cannot read. */
     private void writeCdi(String version) throws IOException {
         file("var/run/cdi/nvidia.yaml", """
@@ -175,6 +188,7 @@ class GpuContainerTest extends ContainerTestBase {
 
         tools = tools.with("USED_GIB", "0");
         engine().resume(LocalEngine.NODE);
+        awaitClearing();
         assertThat(host.resolve("zeroed")).hasContent("5");
         assertThat(engine().nodes().getFirst().availability()).isEqualTo(Engine.Availability.UP);
         holdGpus(2);

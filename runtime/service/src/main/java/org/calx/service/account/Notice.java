@@ -63,7 +63,9 @@ public record Notice(
         /** A loan's GPUs have a new claim, or it breaches a covenant. Its subject is the loan. */
         LOAN,
         /** A workload will reach a limit of money or budget within days. Its subject is its lease. */
-        RUNWAY
+        RUNWAY,
+        /** A node of a provider has stopped earning, or earns again. Its subject is the cluster. */
+        NODE
     }
 
     /** With nothing else. */

@@ -74,6 +74,7 @@ final class MailTexts {
             case RENTAL_ENDING -> DiskTexts.of(state).orElseGet(() -> rental(state));
             case RUNWAY -> RunwayTexts.of(state);
             case CONTRACT -> ContractTexts.of(state);
+            case NODE -> NodeTexts.of(state);
             case CARD -> card(state);
             case CASH -> AccountTexts.cash(state);
             case STANDING -> AccountTexts.standing(state);

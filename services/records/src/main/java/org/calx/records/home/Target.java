@@ -62,7 +62,7 @@ record Target(
                 switch (topic) {
                     case DEFAULT, UNIT_LOAN, LOAN, BOOK_LIMIT, FUND_CONTRIBUTION, CONTRACT, CARD ->
                         Notice.Topic.MARGIN_CALL;
-                    case MAINTENANCE, RUNWAY, RENTAL_ENDING -> Notice.Topic.PREEMPTION;
+                    case NODE, MAINTENANCE, RUNWAY, RENTAL_ENDING -> Notice.Topic.PREEMPTION;
                     case ORPHANS, ACCESS, STANDING -> Notice.Topic.NEW_KEY;
                     case CASH -> Notice.Topic.NEW_BANK_ACCOUNT;
                     default -> topic;

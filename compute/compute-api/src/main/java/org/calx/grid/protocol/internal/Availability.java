@@ -66,7 +66,10 @@ public final class Availability {
             @Field(
                     value = "If its offer ends, how long it must stay up for buyers to fetch their files.",
                     unit = "seconds")
-            Optional<Long> disksUntilS) {}
+            Optional<Long> disksUntilS,
+
+            @Field("The state of each GPU, if its agent reports that and is not silent.")
+            Optional<List<GpuHealth.GpuStatus>> gpus) {}
 
     /** Whether a cluster and its nodes are for rent. */
     public record ClusterOffer(

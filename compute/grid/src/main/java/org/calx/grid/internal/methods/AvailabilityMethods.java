@@ -5,6 +5,7 @@ import static org.calx.grid.api.GridErrors.NOT_AUTHORISED;
 import static org.calx.grid.api.GridErrors.NOT_FOUND;
 import static org.calx.grid.api.GridErrors.OVER_BUDGET;
 import static org.calx.grid.api.GridErrors.WRONG_STATE;
+import static org.calx.grid.internal.methods.Examples.ACCEPTED;
 import static org.calx.grid.internal.methods.Examples.END_S;
 import static org.calx.grid.internal.methods.Examples.HEX;
 import static org.calx.grid.internal.methods.Examples.NOW_S;
@@ -40,6 +41,11 @@ import org.calx.grid.protocol.internal.Availability.MaintenanceView;
 import org.calx.grid.protocol.internal.Availability.NodeOffer;
 import org.calx.grid.protocol.internal.Availability.OfferTerms;
 import org.calx.grid.protocol.internal.Availability.SetOffer;
+import org.calx.grid.protocol.internal.GpuHealth.CudaCheck;
+import org.calx.grid.protocol.internal.GpuHealth.GpuState;
+import org.calx.grid.protocol.internal.GpuHealth.GpuStatus;
+import org.calx.grid.protocol.internal.GpuHealth.NodeGpus;
+import org.calx.grid.protocol.internal.GpuHealth.ReportGpus;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
@@ -52,6 +58,7 @@ final class AvailabilityMethods {
     private static final Downtime DOWNTIME = new Downtime(Optional.of("gpu-07"), NOW_S, END_S);
     private static final List<MaintenanceView> WINDOWS =
             List.of(new MaintenanceView(1, Optional.of("gpu-07"), NOW_S, END_S));
+    private static final List<GpuStatus> GPUS = List.of(new GpuStatus("0000:9b:00", GpuState.READY, Optional.empty()));
     private static final ClusterOffer OFFER = new ClusterOffer(
             3,
             true,
@@ -69,7 +76,8 @@ final class AvailabilityMethods {
                     8,
                     8,
                     20,
-                    Optional.of(END_S + InstanceRentals.FETCH_S))));
+                    Optional.of(END_S + InstanceRentals.FETCH_S),
+                    Optional.of(GPUS))));
 
     private static final String GET = "Returns whether a cluster and its nodes are for rent, and if not, why.";
     private static final String SET =
@@ -148,6 +156,15 @@ final class AvailabilityMethods {
     }
 
     private void forAgents() {
+        methods.stored(
+                command(
+                                "agent_report_gpus",
+                                PUBLIC,
+                                "States the condition of each GPU of registered nodes, and whether CUDA has started on them.",
+                                new ReportGpus(HEX, List.of(new NodeGpus("gpu-07", CudaCheck.PASSED, GPUS))),
+                                ACCEPTED)
+                        .errors(NOT_AUTHORISED),
+                (_, report) -> listings.setGpus(joined(report.secret()), report.nodes()));
         methods.stored(
                 query("agent_get_offer", PUBLIC, GET, new AgentCluster(HEX), OFFER)
                         .errors(NOT_AUTHORISED),

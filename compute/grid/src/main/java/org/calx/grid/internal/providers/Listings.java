@@ -4,6 +4,7 @@ import static org.calx.grid.internal.state.OfferCalendar.ALL_NODES;
 import static org.calx.grid.internal.state.OfferCalendar.UNLISTED_S;
 
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import org.calx.grid.internal.state.OfferEnds;
 import org.calx.grid.internal.state.Supply;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.money.Accruals;
+import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.GradeClass;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Syncing;
@@ -26,6 +28,7 @@ import org.calx.grid.protocol.internal.Availability.Listing;
 import org.calx.grid.protocol.internal.Availability.MaintenanceView;
 import org.calx.grid.protocol.internal.Availability.NodeOffer;
 import org.calx.grid.protocol.internal.Availability.OfferTerms;
+import org.calx.grid.protocol.internal.GpuHealth.NodeGpus;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Instance;
@@ -84,6 +87,20 @@ public record Listings(
         return node.orElse(ALL_NODES);
     }
 
+    /** Takes an agent's report of its nodes' GPUs. */
+    public Enrolment.Outcome setGpus(Cluster cluster, List<NodeGpus> reports) {
+        List<Enrolment.Rejection> rejected = new ArrayList<>();
+        for (NodeGpus report : reports) {
+            Node node = cluster.nodes.get(report.node());
+            if (node == null) {
+                rejected.add(new Enrolment.Rejection(report.node(), "it is not registered"));
+            } else if (!report.equals(node.reportedGpus)) {
+                transactions.changed(node).reportedGpus = report;
+            }
+        }
+        return new Enrolment.Outcome(reports.size() - rejected.size(), rejected);
+    }
+
     /** Returns what a provider sees of its cluster's listing. */
     public ClusterOffer view(Cluster cluster) {
         long endS = cluster.calendar.endS(ALL_NODES);
@@ -117,7 +134,8 @@ public record Listings(
                 node.spec.units(),
                 node.proofs.attested(clock.realS()).size(),
                 kept.stream().mapToLong(each -> each.diskGb).sum(),
-                disksUntilS(node, kept));
+                disksUntilS(node, kept),
+                Optional.ofNullable(node.reportedGpus).filter(_ -> !node.silent).map(NodeGpus::gpus));
     }
 
     /** It covers the disks that are sold, and those that can still be. */
@@ -146,7 +164,7 @@ public record Listings(
             return endS == UNLISTED_S ? "it is unlisted" : "its offer has ended";
         } else if (node.hasMaintenance(clock.nowS(), clock.nowS() + 1)) {
             return "it is under maintenance";
-        } else if (node.isVoided() || node.gradeExpiresS() <= clock.realS()) {
+        } else if (node.isVoided() || node.gradeExpiresS() <= clock.realS() && !node.isSellable(GradeClass.C, clock)) {
             return "it has no valid grade";
         } else if (node.mixedOwners || node.reclaimed) {
             return "another account has title to its GPUs";

@@ -1,5 +1,6 @@
 package org.calx.grid.internal.service;
 
+import org.calx.grid.internal.providers.NodeNotices;
 import org.calx.grid.state.Amounts;
 import org.calx.support.internal.due.DueWork;
 
@@ -9,12 +10,15 @@ final class GridSchedule {
     private static final long FILES_EVERY_S = 60;
 
     private final GridService service;
+    private final NodeNotices nodeNotices;
     private long lastS;
     private long lastVenueS;
     private boolean leasesDue;
 
     GridSchedule(GridService service) {
         this.service = service;
+        nodeNotices = new NodeNotices(
+                service.grid, service.grid.clock, service.grid.notifier, service.grid.supply, service.grid.customers);
     }
 
     int doWork(long nowNs) {
@@ -64,6 +68,7 @@ final class GridSchedule {
             service.conversions.expire();
             service.hedgeRequests.doWork();
             service.tenders.doWork();
+            nodeNotices.doWork();
         }
         service.book.doWork();
         service.bookViews.publish(service.depthSubscribers);

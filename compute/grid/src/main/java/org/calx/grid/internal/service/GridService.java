@@ -142,7 +142,7 @@ public final class GridService
     public final DealHolds dealHolds;
     private final LeaseViews leaseViews;
 
-    private final GridSchedule schedule = new GridSchedule(this);
+    private final GridSchedule schedule;
 
     /** Builds the parts on a grid whose settings are complete. */
     public GridService(
@@ -165,6 +165,7 @@ public final class GridService
         resales = new Resales(grid, leases, settlement);
         auctions = new Auctions(grid, matcher, leases, settlement);
         registry = new Registry(grid);
+        schedule = new GridSchedule(this);
         fleets = new Fleets(grid, bills, escrow);
         folders = new Folders(grid);
         jobs = new Jobs(grid, leases, folders, secrets);

@@ -20,9 +20,23 @@ import org.calx.provider.engine.Engine;
  * Decides which of the machine's GPUs or cores each lease has.
  *
  * @param folder that of all leases
+ * @param avoided the positions of faulty GPUs, which are given out last
  */
-record Allocations(Machine machine, GpuReset reset, Path folder) {
+record Allocations(Machine machine, GpuReset reset, Path folder, Set<Integer> avoided) {
     private static final String FILE = "holding.json";
+
+    /** The machine as a node. */
+    Engine.Node node() {
+        Optional<String> drained = Disk.text(folder.resolve("drained"))
+                .or(() -> reset.failures().values().stream().findFirst());
+        return new Engine.Node(
+                LocalEngine.NODE,
+                machine.gpus().size(),
+                machine.cores().size(),
+                machine.memoryMib(),
+                drained.isPresent() ? Engine.Availability.DRAINED : Engine.Availability.UP,
+                drained.orElse(""));
+    }
 
     Set<Long> held() {
         return Disk.list(folder).stream()
@@ -85,6 +99,7 @@ record Allocations(Machine machine, GpuReset reset, Path folder) {
                 machine,
                 all,
                 reset.withheld().keySet(),
+                avoided,
                 folder);
     }
 

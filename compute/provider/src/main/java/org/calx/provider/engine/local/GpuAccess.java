@@ -18,7 +18,7 @@ import tools.jackson.databind.JsonNode;
  * What a container needs to use some GPUs, as plain devices and read-only mounts, which every runtime and version takes.
  *
  * <p>A CDI file's hooks never run, since they would work on a tenant's image with the host's rights. What they do for the loader is done with
- * more mounts and with links.
+ * more mounts, with links, and by {@link LoaderCache}.
  *
  * @param devices the host's files, by their paths in the container
  * @param mounts likewise
@@ -28,6 +28,20 @@ record GpuAccess(Map<String, Path> devices, Map<String, Path> mounts, Map<String
     static final String LIBRARIES = Login.FOLDER + "/gpu";
 
     private static final Pattern LIBRARY = Pattern.compile("lib.*\\.so(\\..*)?");
+
+    /** The driver's libraries whose names lack its version. */
+    private static final Pattern UNVERSIONED = Pattern.compile("libnvidia-(nvvm|egl-|api).*");
+
+    /** The files through which EGL, Vulkan, OptiX and OpenCL find the driver, each with its folder in the container. */
+    private static final Map<String, String> CONFIGS = Map.of(
+            "glvnd/egl_vendor.d/10_nvidia.json", "/usr/share",
+            "egl/egl_external_platform.d/15_nvidia_gbm.json", "/usr/share",
+            "nvidia/nvoptix.bin", "/usr/share",
+            "vulkan/icd.d/nvidia_icd.json", "/etc",
+            "vulkan/icd.d/nvidia_icd.x86_64.json", "/etc",
+            "vulkan/icd.d/nvidia_icd.aarch64.json", "/etc",
+            "vulkan/implicit_layer.d/nvidia_layers.json", "/etc",
+            "OpenCL/vendors/nvidia.icd", "/etc");
 
     /** Through it, one tenant's programs could run in another's GPU context. */
     private static final String SHARING_SERVICE = "/tmp/nvidia-mps";
@@ -87,24 +101,39 @@ record GpuAccess(Map<String, Path> devices, Map<String, Path> mounts, Map<String
         if (!mounts.isEmpty()) {
             return;
         }
-        Path cuda = tools.with("PATH", tools.environment().get("PATH") + ":/sbin")
+        List<Path> cached = tools.with("PATH", tools.environment().get("PATH") + ":/sbin")
                 .run("ldconfig", "-p")
                 .lines()
-                .filter(line -> line.matches("\\s*libcuda\\.so\\.1 \\(.*64.*\\) => /.*"))
-                .map(line -> real(Path.of(line.substring(line.indexOf('/')))))
+                .filter(line -> line.matches("\\s*lib(cuda|\\S*nvidia)\\S* \\(.*64.*\\) => /.*"))
+                .map(line -> Path.of(line.substring(line.indexOf('/'))))
+                .filter(Files::exists)
+                .toList();
+        Path cuda = cached.stream()
+                .filter(file -> file.endsWith("libcuda.so.1"))
+                .map(GpuAccess::real)
                 .findFirst()
                 .orElseThrow(() ->
                         new ToolException("the driver's libcuda.so.1 is not installed, and no CDI file has " + gpu));
         String version = cuda.getFileName().toString().substring("libcuda".length());
-        Disk.list(cuda.getParent()).stream()
+        // Debian spreads them over two folders.
+        cached.stream()
+                .map(file -> real(file).getParent())
+                .distinct()
+                .flatMap(folder -> Disk.list(folder).stream())
                 .filter(file -> file.toString().endsWith(version)
-                        || file.getFileName().toString().startsWith("libnvidia-nvvm"))
+                        || UNVERSIONED.matcher(file.getFileName().toString()).matches())
                 .filter(file -> !Files.isSymbolicLink(file))
                 .forEach(file -> mount(file, file));
-        tools.find("nvidia-smi").ifPresent(program -> mounts.put("/usr/bin/nvidia-smi", real(program)));
-        Stream.of(gpu.resolveSibling("nvidia-uvm-tools"))
+        CONFIGS.forEach((name, inside) -> Stream.of("etc", "usr/local/share", "usr/share")
+                .map(folder -> gpu.getParent().resolveSibling(folder).resolve(name))
                 .filter(Files::exists)
-                .forEach(device -> devices.put("/dev/nvidia-uvm-tools", device));
+                .findFirst()
+                .ifPresent(file -> mounts.put(inside + "/" + name, real(file))));
+        tools.find("nvidia-smi").ifPresent(program -> mounts.put("/usr/bin/nvidia-smi", real(program)));
+        Stream.of("nvidia-uvm-tools", "nvidia-modeset")
+                .map(gpu::resolveSibling)
+                .filter(Files::exists)
+                .forEach(device -> devices.put("/dev/" + device.getFileName(), device));
     }
 
     /** A library is also mounted under each name that links to it on the host, such as {@code libcuda.so.1}. */
@@ -123,13 +152,18 @@ record GpuAccess(Map<String, Path> devices, Map<String, Path> mounts, Map<String
     /** Fills the folder that the container has at {@link #LIBRARIES}, for images whose loader looks elsewhere than the host's. */
     void link(Path folder) {
         Disk.folder(folder, "rwxr-xr-x");
-        for (Path library : mounts.keySet().stream()
+        Map<String, Path> links = new TreeMap<>();
+        mounts.keySet().stream()
                 .map(Path::of)
                 .filter(GpuAccess::isLibrary)
-                .toList()) {
+                .forEach(library -> links.put(library.getFileName().toString(), library));
+        // Many programs open this name, which hosts have only with the development package.
+        links.computeIfAbsent("libcuda.so", _ -> links.get("libcuda.so.1"));
+        for (String name : links.keySet()) {
+            Path library = links.get(name);
             try {
-                Files.deleteIfExists(folder.resolve(library.getFileName()));
-                Files.createSymbolicLink(folder.resolve(library.getFileName()), library);
+                Files.deleteIfExists(folder.resolve(name));
+                Files.createSymbolicLink(folder.resolve(name), library);
             } catch (IOException e) {
                 throw new ToolException("link to " + library, e);
             }

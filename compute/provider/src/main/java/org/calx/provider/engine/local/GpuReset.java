@@ -8,31 +8,42 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import org.calx.api.internal.env.Environment;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
+import org.calx.provider.internal.DriverRoot;
 
 /**
  * Removes what a tenant has left in NVIDIA GPUs: by a reset, or else by overwriting their memory. A GPU for which both fail is withheld until
  * one succeeds or the machine restarts. Other makers' tools reset all linked devices at once, so they are not called.
  *
- * <p>It holds up the agent, whose own {@code nvidia-smi} would otherwise disturb the reset, or take the GPU for lost.
+ * <p>It works on a thread of its own. The agent runs no {@code nvidia-smi} meanwhile, which would disturb the reset, or take the GPU for lost.
  *
  * @param leases the folder of all leases
+ * @param succeeded collects the positions of the GPUs that it has reset
  */
-record GpuReset(Tools tools, Machine machine, Path leases) {
+record GpuReset(Tools tools, Machine machine, Path leases, Set<Integer> succeeded) {
     /** What buyers see of it. */
     static final String FEATURE = "gpu-reset";
 
     private static final System.Logger LOG = System.getLogger(GpuReset.class.getName());
 
-    /** For one GPU, both steps together stay below the venue's usual silence timeout. More take longer, and leave fewer other leases. */
+    /** The device files of the GPUs that any engine of this process is clearing. */
+    private static final Set<Path> CLEARING = ConcurrentHashMap.newKeySet();
+
     private static final Duration MAX_STEP = Duration.ofSeconds(15);
 
     private static final Duration MAX_PER_GPU = Duration.ofSeconds(10);
 
     private record Failure(String bootId, String reason) {}
+
+    GpuReset(Tools tools, Machine machine, Path leases) {
+        this(tools, machine, leases, ConcurrentHashMap.newKeySet());
+    }
 
     boolean isAvailable() {
         return !machine.gpus().isEmpty()
@@ -40,27 +51,62 @@ record GpuReset(Tools tools, Machine machine, Path leases) {
                 && tools.find("nvidia-smi").isPresent();
     }
 
-    /** Cleans GPUs that no process uses, which are given by position. */
-    void clean(List<Integer> units) {
-        if (!isAvailable() || units.isEmpty()) {
+    /** Starts to clean GPUs that no process uses, which are given by position. They are withheld from now on, also after a crash. */
+    void clean(List<Integer> wanted) {
+        List<Integer> units = wanted.stream()
+                .filter(unit -> isAvailable() && !isClearing(unit))
+                .toList();
+        if (units.isEmpty()) {
             return;
         }
+        units.forEach(unit -> withhold(unit, "its clearing has not finished"));
+        CLEARING.addAll(machine.gpusOf(units));
+        Environment.start(Thread.ofPlatform().daemon().name("calx-gpu-reset").unstarted(() -> {
+            try {
+                cleanNow(units);
+            } finally {
+                machine.gpusOf(units).forEach(CLEARING::remove);
+            }
+        }));
+    }
+
+    private void cleanNow(List<Integer> units) {
         List<String> addresses = units.stream()
                 .flatMap(unit -> machine.pciAddress(unit).stream())
                 .toList();
-        Optional<String> failure = addresses.size() < units.size()
-                ? Optional.of("the driver does not know it")
-                : run(List.of("nvidia-smi", "--gpu-reset", "-i", String.join(",", addresses)), units.size())
-                        .flatMap(
-                                reset -> run(overwrite(addresses), units.size()).map(memory -> memory + "; " + reset));
+        Optional<String> failure = Optional.of("the driver does not know it");
+        if (addresses.size() == units.size()) {
+            Optional<String> resetFailure =
+                    run(List.of("nvidia-smi", "--gpu-reset", "-i", String.join(",", addresses)), units.size());
+            if (resetFailure.isEmpty()) {
+                succeeded.addAll(units);
+            }
+            failure = resetFailure.flatMap(
+                    reset -> run(overwrite(addresses), units.size()).map(memory -> memory + "; " + reset));
+        }
         for (int unit : units) {
-            Disk.delete(file(unit));
-            failure.ifPresent(reason -> Disk.save(
-                    Disk.folder(file(unit).getParent(), "rwx------").resolve(file(unit)),
-                    new Failure(bootId(), reason)));
+            failure.ifPresentOrElse(reason -> withhold(unit, reason), () -> Disk.delete(file(unit)));
         }
         failure.ifPresent(reason ->
                 LOG.log(Level.WARNING, "GPUs " + addresses + " cannot be cleared, and are withheld: " + reason));
+    }
+
+    private void withhold(int unit, String reason) {
+        Disk.folder(file(unit).getParent(), "rwx------");
+        Disk.save(file(unit), new Failure(DriverRoot.bootId(tools), reason));
+    }
+
+    boolean isClearing(int unit) {
+        return CLEARING.contains(machine.gpus().get(unit));
+    }
+
+    /** The withheld GPUs that are not being cleared now. */
+    Map<Integer, String> failures() {
+        // Asked first, so that a clearing that ends meanwhile is not taken for a failure.
+        Set<Path> clearing = Set.copyOf(CLEARING);
+        Map<Integer, String> reasons = withheld();
+        reasons.keySet().removeIf(unit -> clearing.contains(machine.gpus().get(unit)));
+        return reasons;
     }
 
     /** Why each withheld GPU is, by position. */
@@ -68,7 +114,7 @@ record GpuReset(Tools tools, Machine machine, Path leases) {
         Map<Integer, String> reasons = new TreeMap<>();
         for (int unit = 0; unit < machine.gpus().size(); unit++) {
             Failure failure = Disk.load(file(unit), Failure.class).orElse(null);
-            if (failure != null && failure.bootId().equals(bootId())) {
+            if (failure != null && failure.bootId().equals(DriverRoot.bootId(tools))) {
                 reasons.put(
                         unit,
                         machine.gpus().get(unit).getFileName() + " cannot be cleared of its last tenant's data: "
@@ -111,9 +157,5 @@ record GpuReset(Tools tools, Machine machine, Path leases) {
         return leases.toAbsolutePath()
                 .resolveSibling("uncleared-gpus")
                 .resolve(machine.gpus().get(unit).getFileName());
-    }
-
-    private static String bootId() {
-        return Disk.text(Path.of("/proc/sys/kernel/random/boot_id")).orElse("");
     }
 }

@@ -1,6 +1,7 @@
 package org.calx.provider.engine.local;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -28,13 +29,20 @@ record Holding(List<Integer> units, Integer uid, Cgroup cgroup) {
      * @throws ToolException if the other leases leave too few units
      */
     static Holding allocate(
-            Assignment lease, Machine machine, List<Holding> others, Set<Integer> withheld, Path folder) {
+            Assignment lease,
+            Machine machine,
+            List<Holding> others,
+            Set<Integer> withheld,
+            Set<Integer> avoided,
+            Path folder) {
         int wanted = lease.slots().stream().mapToInt(Slot::units).sum();
         List<Integer> units = IntStream.range(0, machine.units())
                 .filter(unit -> others.stream().noneMatch(other -> other.units().contains(unit)))
                 .filter(unit -> !withheld.contains(unit))
-                .limit(wanted)
                 .boxed()
+                .sorted(Comparator.comparing(avoided::contains))
+                .limit(wanted)
+                .sorted()
                 .toList();
         if (units.size() < wanted) {
             throw new ToolException(

@@ -131,6 +131,20 @@ record ImageAdditions(Path root, Image image, IdRange ids) {
         }
     }
 
+    /** Lets the image's user update the {@link LoaderCache}. */
+    void openLoaderCache() {
+        create("etc/ld.so.conf.d/00-calx-gpu.conf", "include " + LoaderCache.FOLDERS + "\n", "rw-r--r--");
+        create("etc/ld.so.cache", "", "rw-r--r--");
+        Path cache = root.resolve("etc/ld.so.cache");
+        try {
+            if (Image.isPlainFolder(root, cache.getParent()) && Files.isRegularFile(cache, NOFOLLOW_LINKS)) {
+                Files.setAttribute(cache, "unix:uid", ids.userId(), NOFOLLOW_LINKS);
+            }
+        } catch (IOException full) {
+            // The job must start on a full disk too, where LD_LIBRARY_PATH still names the driver.
+        }
+    }
+
     /** The home of the job, its shells and its copies: the image's, unless that is missing or its user cannot write to it. */
     private String home() {
         if (!image.home().matches("/[ -9;-~]*")) {

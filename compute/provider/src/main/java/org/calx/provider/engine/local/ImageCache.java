@@ -45,9 +45,12 @@ record ImageCache(Tools tools, Containers containers, long maxBytes) {
     Optional<ImageFetch.Found> fetch(Path pulls, String tenant, Job job, String image) {
         Optional<String> ownId;
         if (TrialImage.NAME.equals(image)) {
-            ownId = own("trial", image)
-                    .or(() -> Optional.of(
-                            keep("trial", image, containers.add(TrialImage.build(tools, folder("trial-image"))))));
+            // Proofs and probes run on threads of their own.
+            synchronized (TrialImage.class) {
+                ownId = own("trial", image)
+                        .or(() -> Optional.of(
+                                keep("trial", image, containers.add(TrialImage.build(tools, folder("trial-image"))))));
+            }
         } else if (Benchmark.IMAGE.equals(image) && job.registryLogin().isEmpty()) {
             // Checks of a grade run in the image that measured it, which the provider may have replaced.
             String source = Disk.text(folder("grade-image")).orElse(image);

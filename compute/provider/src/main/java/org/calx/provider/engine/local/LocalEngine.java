@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.engine.local.LastingDisks.Label;
 import org.calx.provider.internal.FolderShelf;
+import org.calx.provider.internal.GpuControl;
 import org.calx.provider.internal.PortableDisks;
 
 /**
@@ -67,7 +69,7 @@ public final class LocalEngine implements Engine {
         disks = new LastingDisks(tools, containers, this.folder);
         images = new ImageCache(tools, containers, diskBytes);
         reset = new GpuReset(tools, machine, this.folder);
-        allocations = new Allocations(machine, reset, this.folder);
+        allocations = new Allocations(machine, reset, this.folder, new HashSet<>());
     }
 
     /** Whether jobs can run at all. */
@@ -92,16 +94,14 @@ public final class LocalEngine implements Engine {
 
     @Override
     public List<Node> nodes() {
-        Optional<String> drained = Disk.text(folder.resolve("drained"))
-                .or(() -> reset.withheld().values().stream().findFirst());
-        Availability availability = drained.isPresent() ? Availability.DRAINED : Availability.UP;
-        return List.of(new Node(
-                NODE,
-                machine.gpus().size(),
-                machine.cores().size(),
-                machine.memoryMib(),
-                availability,
-                drained.orElse("")));
+        return List.of(allocations.node());
+    }
+
+    /** Its NVIDIA GPUs, if it has any. Internal: not a supported API. */
+    public Optional<GpuControl> gpus() {
+        GpuControl gpus = new LocalGpus(
+                tools, machine, allocations, id -> live(id).findAny().isPresent());
+        return Optional.of(gpus).filter(_ -> reset.isAvailable());
     }
 
     @Override

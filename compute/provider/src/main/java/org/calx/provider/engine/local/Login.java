@@ -98,6 +98,13 @@ record Login(Tools tools, OpenSsh ssh, Path folder) {
      * The folder for {@link #SERVER_FOLDER}. It is made again when sshd changes; running jobs keep the earlier one.
      */
     Path server() {
+        // Proofs and probes run on threads of their own.
+        synchronized (Login.class) {
+            return copyServer();
+        }
+    }
+
+    private Path copyServer() {
         Path parent = ssh.agentFolder().resolve("ssh");
         List<Path> programs = Stream.concat(
                         PROGRAMS.stream().flatMap(name -> ssh.find(name).stream()),

@@ -1,14 +1,17 @@
 package org.calx.provider.engine.local;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
+import org.calx.provider.internal.DriverRoot;
 
 /**
  * What a single machine rents out.
@@ -48,14 +51,28 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
                 break;
             }
         }
-        Machine machine = detect(maxCores);
+        Path root = DriverRoot.of(tools);
+        Machine machine = detect(maxCores).withGpus(maxCores == 0 ? Vendor.NVIDIA.devices(root) : List.of());
         // Without its maker's tool, a device is only the machine's display.
         Vendor other = tools.find("npu-smi").isPresent()
                 ? Vendor.ASCEND
                 : tools.find("amd-smi").or(() -> tools.find("rocm-smi")).isPresent() ? Vendor.AMD : null;
         return maxCores > 0 || !machine.gpus.isEmpty() || other == null
                 ? machine
-                : new Machine(machine.cores, other.devices(Path.of("/")), machine.memoryMib, machine.maxProcesses);
+                : machine.withGpus(other.devices(root));
+    }
+
+    /** The same machine with other device files. */
+    public Machine withGpus(List<Path> devices) {
+        return new Machine(cores, devices, memoryMib, maxProcesses);
+    }
+
+    /** The same machine with only the NVIDIA GPUs at some PCI addresses, such as {@code 0000:9b:00}. */
+    public Machine only(Collection<String> addresses) {
+        return withGpus(gpusOf(addresses.stream()
+                .flatMap(address -> gpuAt(address).stream())
+                .sorted()
+                .toList()));
     }
 
     /**
@@ -64,7 +81,12 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
      * @throws ToolException if the driver's files are not known
      */
     GpuAccess access(Tools tools, List<Integer> units) {
-        return GpuAccess.of(tools, Cdi.below(gpus.isEmpty() ? Path.of("/") : root()), gpusOf(units), gpus);
+        Path root = gpus.isEmpty() ? Path.of("/") : root();
+        // Also those that are not rented out, which a CDI entry for all GPUs would pass too.
+        List<Path> all = Stream.concat(gpus.stream(), Vendor.NVIDIA.devices(root).stream())
+                .distinct()
+                .toList();
+        return GpuAccess.of(tools, Cdi.below(root), gpusOf(units), all);
     }
 
     /** The position of the GPU at a PCI address, from the driver's files in the {@code proc} beside its {@code dev}. */

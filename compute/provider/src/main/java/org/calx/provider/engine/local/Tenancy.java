@@ -14,6 +14,7 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Scratch;
+import org.calx.provider.internal.CudaProbe;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
 
@@ -65,6 +66,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         Workspace space = workspace(run);
         login(run).create();
         List<String> command = sandbox(run, files, space, units, networks().open(run));
+        installProbe(run).ifPresent(java -> command.addAll(List.of("--ro-bind", java, CudaProbe.JAVA_HOME)));
         if (ssh().isOwn()) {
             command.addAll(List.of("--ro-bind", login(run).server().toString(), Login.SERVER_FOLDER));
         }
@@ -72,6 +74,15 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         command.addAll(Sandbox.become(space.uid(), machine.gpusOf(units)));
         command.addAll(program);
         run.start(tools.only("PATH"), limited(command));
+    }
+
+    /** Gives a run of the {@link CudaProbe} its classes, and returns the folder of the Java that it needs. Empty for any other run. */
+    private Optional<String> installProbe(LocalRun run) {
+        if (run.job().leaseId() != CudaProbe.LEASE_ID) {
+            return Optional.empty();
+        }
+        CudaProbe.install(login(run).folder());
+        return Optional.of(System.getProperty("java.home"));
     }
 
     private boolean hasOwnKernel() {
@@ -104,8 +115,12 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         ImageAdditions additions = new ImageAdditions(layer.root(), image, space.ids());
         additions.writeLayer(limits.groupsInside());
         additions.writeScripts(scripts);
+        Optional<String> compatibility = new ImageNeeds(tools, image, machine.gpusOf(units)).compatibilityLibraries();
+        String first = "";
         if (!gpus.mounts().isEmpty()) {
-            gpus.link(scripts.resolve("gpu"));
+            additions.openLoaderCache();
+            LoaderCache.prepare(tools, scripts, gpus, compatibility);
+            first = LoaderCache.UPDATE;
         }
         List<String> volumes = new ArrayList<>(imageId == null ? HostImage.volumes() : List.of());
         volumes.addAll(List.of(
@@ -115,22 +130,27 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 space.work() + ":/work",
                 space.shared() + ":/lease"));
         limits.network().map(layer::mountSys).ifPresent(sys -> volumes.add(sys + ":/sys:ro,nosuid,nodev,noexec"));
-        gpus.mounts().forEach((inside, host) -> volumes.add(host + ":" + inside + ":ro"));
+        gpus.mounts().forEach((inside, host) -> {
+            // The host's own /usr is read-only, and has no place for a file that the host keeps elsewhere.
+            if (imageId != null || !inside.startsWith("/usr/share/")) {
+                volumes.add(host + ":" + inside + ":ro");
+            }
+        });
+        installProbe(run).ifPresent(java -> volumes.add(java + ":" + CudaProbe.JAVA_HOME + ":ro"));
         List<String> arguments =
-                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", "exec \"$@\" 2>&1", "sh"));
+                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", first + "exec \"$@\" 2>&1", "sh"));
         arguments.addAll(program);
-        Containers.Start start = new Containers.Start(layer.root(), volumes, variables(image, gpus, units), arguments);
+        Containers.Start start =
+                new Containers.Start(layer.root(), volumes, variables(compatibility, gpus, units), arguments);
         run.expectContainer();
         return hasOwnKernel()
                 ? Gvisor.run(run, layer, image, limits, start)
                 : containers.run(run, image, limits, start);
     }
 
-    private List<String> variables(Image image, GpuAccess gpus, List<Integer> units) {
+    private List<String> variables(Optional<String> compatibility, GpuAccess gpus, List<Integer> units) {
         Map<String, String> env = new TreeMap<>(gpus.env());
-        new ImageNeeds(tools, image, machine.gpusOf(units))
-                .compatibilityLibraries()
-                .ifPresent(folder -> env.put("CALX_CUDA_COMPAT", folder));
+        compatibility.ifPresent(folder -> env.put("CALX_CUDA_COMPAT", folder));
         // With NVIDIA's older hook installed, an image could name all GPUs itself.
         env.put("NVIDIA_VISIBLE_DEVICES", "void");
         env.put("CALX_GPUS_PER_NODE", Integer.toString(machine.gpusOf(units).size()));

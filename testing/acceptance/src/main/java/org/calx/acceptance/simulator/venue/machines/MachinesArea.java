@@ -130,6 +130,7 @@ public final class MachinesArea implements Area {
                         "save_folder",
                         "report_shares",
                         "report_platforms",
+                        "report_gpus",
                         "report_usage",
                         "report_job",
                         "pin_image",

@@ -1,0 +1,91 @@
+package org.calx.provider.engine.local;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.internal.GpuControl;
+import org.calx.provider.internal.PciAddress;
+
+/**
+ * The GPUs of a {@link LocalEngine}.
+ *
+ * @param hasRunningJob takes a lease's number
+ */
+record LocalGpus(Tools tools, Machine machine, Allocations allocations, Predicate<Long> hasRunningJob)
+        implements GpuControl {
+    @Override
+    public List<String> addresses() {
+        return IntStream.range(0, machine.gpus().size())
+                .boxed()
+                .flatMap(this::address)
+                .toList();
+    }
+
+    @Override
+    public boolean isInUse(String gpu) {
+        return machine.gpuAt(gpu).map(allocations::holders).orElse(Set.of()).stream()
+                .anyMatch(hasRunningJob.or(allocations.usedByLogins()::contains));
+    }
+
+    @Override
+    public void clear(Collection<String> gpus) {
+        allocations.reset().clean(positions(gpus));
+    }
+
+    @Override
+    public Set<String> clearing() {
+        return IntStream.range(0, machine.gpus().size())
+                .filter(allocations.reset()::isClearing)
+                .boxed()
+                .flatMap(this::address)
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<String, String> uncleared() {
+        Map<String, String> reasons = new TreeMap<>();
+        allocations.reset().failures().forEach((unit, reason) -> address(unit)
+                .forEach(gpu -> reasons.put(gpu, reason)));
+        return reasons;
+    }
+
+    @Override
+    public Set<String> takeResets() {
+        Set<Integer> units = Set.copyOf(allocations.reset().succeeded());
+        allocations.reset().succeeded().removeAll(units);
+        return units.stream().flatMap(this::address).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void avoid(Set<String> gpus) {
+        allocations.avoided().clear();
+        allocations.avoided().addAll(positions(gpus));
+    }
+
+    @Override
+    public Supplier<Engine> probeEngine(Collection<String> gpus) {
+        Machine part = machine.withGpus(machine.gpusOf(positions(gpus)));
+        return () -> {
+            // A driver that was loaded again has yet to create its device files.
+            Machine.detect(tools, 0);
+            return new LocalEngine(tools, allocations.folder().resolveSibling("probes"), part);
+        };
+    }
+
+    private List<Integer> positions(Collection<String> gpus) {
+        return gpus.stream().flatMap(gpu -> machine.gpuAt(gpu).stream()).toList();
+    }
+
+    private Stream<String> address(int unit) {
+        return machine.pciAddress(unit).flatMap(PciAddress::find).stream();
+    }
+}
