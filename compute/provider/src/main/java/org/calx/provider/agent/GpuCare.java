@@ -26,7 +26,6 @@ final class GpuCare implements AutoCloseable {
     private static final long PROBE_RETRY_S = 60;
     private static final long RESET_RETRY_S = 600;
 
-    private final Engine engine;
     private final Optional<GpuControl> control;
 
     /** The leases that had each GPU when its last probe was requested. */
@@ -45,7 +44,7 @@ final class GpuCare implements AutoCloseable {
     private long nextResetS;
 
     GpuCare(Engine engine) {
-        this.engine = engine;
+
         control = controlOf(engine);
     }
 
@@ -160,7 +159,7 @@ final class GpuCare implements AutoCloseable {
 
     private void followHolders(long nowS) {
         for (String gpu : addresses()) {
-            Set<Long> present = engine.holders(LocalEngine.NODE, gpu).orElse(Set.of());
+            Set<Long> present = control.orElseThrow().holders(gpu);
             Set<Long> before = holders.put(gpu, present);
             if (before == null || !before.containsAll(present)) {
                 dueS.putIfAbsent(gpu, nowS);

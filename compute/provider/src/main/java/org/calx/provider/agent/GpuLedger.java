@@ -141,7 +141,12 @@ final class GpuLedger {
                 .distinct()
                 .toList();
         String causes = problems.stream().map(GpuProblem::cause).collect(Collectors.joining("; "));
-        return problems.stream().findFirst().map(worst -> causes + "; remedy: " + worst.remedy());
+        return problems.stream()
+                .findFirst()
+                .map(worst -> "; remedy: " + worst.remedy())
+                .map(remedy ->
+                        causes.substring(0, Math.min(causes.length(), GpuHealth.MAX_TEXT_CHARS - remedy.length()))
+                                + remedy);
     }
 
     /** Collects what one reading shows. */

@@ -12,6 +12,9 @@ public interface GpuControl {
     /** The GPUs that are rented out. */
     List<String> addresses();
 
+    /** The leases that have a GPU. */
+    Set<Long> holders(String gpu);
+
     /** Whether a tenant's process may have a GPU open. */
     boolean isInUse(String gpu);
 

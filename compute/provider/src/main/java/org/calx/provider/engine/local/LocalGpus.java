@@ -1,6 +1,7 @@
 package org.calx.provider.engine.local;
 
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -19,9 +20,27 @@ import org.calx.provider.internal.PciAddress;
  * The GPUs of a {@link LocalEngine}.
  *
  * @param hasRunningJob takes a lease's number
+ * @param known the addresses by position, since reading one takes the driver's lock
  */
-record LocalGpus(Tools tools, Machine machine, Allocations allocations, Predicate<Long> hasRunningJob)
+record LocalGpus(
+        Tools tools,
+        Machine machine,
+        Allocations allocations,
+        Predicate<Long> hasRunningJob,
+        Map<Integer, String> known)
         implements GpuControl {
+    LocalGpus(Tools tools, Machine machine, Allocations allocations, Predicate<Long> hasRunningJob) {
+        this(tools, machine, allocations, hasRunningJob, new HashMap<>());
+    }
+
+    @Override
+    public Set<Long> holders(String gpu) {
+        return positions(List.of(gpu)).stream()
+                .findFirst()
+                .map(allocations::holders)
+                .orElse(Set.of());
+    }
+
     @Override
     public List<String> addresses() {
         return IntStream.range(0, machine.gpus().size())
@@ -32,8 +51,7 @@ record LocalGpus(Tools tools, Machine machine, Allocations allocations, Predicat
 
     @Override
     public boolean isInUse(String gpu) {
-        return machine.gpuAt(gpu).map(allocations::holders).orElse(Set.of()).stream()
-                .anyMatch(hasRunningJob.or(allocations.usedByLogins()::contains));
+        return holders(gpu).stream().anyMatch(hasRunningJob.or(allocations.usedByLogins()::contains));
     }
 
     @Override
@@ -82,10 +100,14 @@ record LocalGpus(Tools tools, Machine machine, Allocations allocations, Predicat
     }
 
     private List<Integer> positions(Collection<String> gpus) {
-        return gpus.stream().flatMap(gpu -> machine.gpuAt(gpu).stream()).toList();
+        return IntStream.range(0, machine.gpus().size())
+                .filter(unit -> address(unit).anyMatch(gpus::contains))
+                .boxed()
+                .toList();
     }
 
     private Stream<String> address(int unit) {
-        return machine.pciAddress(unit).flatMap(PciAddress::find).stream();
+        return Stream.ofNullable(known.computeIfAbsent(
+                unit, _ -> machine.pciAddress(unit).flatMap(PciAddress::find).orElse(null)));
     }
 }
