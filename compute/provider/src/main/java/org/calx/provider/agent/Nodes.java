@@ -60,6 +60,7 @@ final class Nodes implements Meter.Power {
     private long watchedS;
 
     private long hungRetryS;
+    private boolean isSampleDue;
 
     /** When the tools were last read. */
     private long sampledS;
@@ -215,14 +216,16 @@ final class Nodes implements Meter.Power {
         }
         if (nowS - readS >= heartbeatS) {
             readS = nowS;
-            if (!care.isClearing() && nowS >= hungRetryS) {
-                readings.clear();
-                sampledS = nowS;
-            }
+            isSampleDue = true;
         } else if (journal.leases().isEmpty()
                 && health.size() == journal.units().size()
                 && !(engine instanceof LocalEngine)) {
             return;
+        }
+        if (isSampleDue && !care.isClearing() && nowS >= hungRetryS) {
+            readings.clear();
+            sampledS = nowS;
+            isSampleDue = false;
         }
         Map<String, Engine.Node> nodes = new HashMap<>();
         try {
