@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.calx.acceptance.simulator.venue.rent.Hours;
 import org.calx.acceptance.simulator.venue.rent.ShownTerms;
+import org.calx.acceptance.simulator.venue.rent.Vat;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
@@ -220,10 +221,10 @@ final class InstanceWatch implements Check {
                 .filter(each -> each.instanceId == lease.instanceId
                         && each.origin == Lease.Origin.JOB
                         && each.endS > box.startedS)
-                .mapToLong(each -> Hours.rentMicros(each, each.startS, each.endS))
+                .mapToLong(each -> Hours.rentMicros(each, each.startS, each.endS) + Vat.addedMicros(each, each.startS))
                 .sum();
         boolean isAsQuoted = lease.tier == Tier.SPOT
-                || spentMicros + hourMicros
+                || spentMicros + Vat.atLatestRateMicros(lease, hourMicros)
                         > ShownTerms.micros(box.view.get("budget").decimalValue())
                 || box.endsWithOwnHours && lease.use.isOwnHoursOnly
                 || scene.limits.wereMet(lease);

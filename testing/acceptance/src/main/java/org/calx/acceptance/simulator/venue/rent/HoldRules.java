@@ -1,6 +1,5 @@
 package org.calx.acceptance.simulator.venue.rent;
 
-import java.util.Map;
 import org.calx.grid.api.Hedging.ConversionState;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
@@ -46,7 +45,7 @@ record HoldRules(Commit commit) {
         long micros = lease.pendingEndS > 0
                 ? extensionMicros(lease)
                 : Hours.rentMicros(lease, lease.settledS, lease.endS)
-                        + addedTaxMicros(lease, lease.settledS)
+                        + Vat.addedMicros(lease, lease.settledS)
                         - lease.heldMicros;
         Conversion conversion =
                 lease.origin == Lease.Origin.HEDGE ? commit.store.conversions.get(lease.sourceId) : null;
@@ -88,24 +87,11 @@ record HoldRules(Commit commit) {
                 Hours.rentMicros(lease, lease.endS, lease.pendingEndS), includedBps, Math.max(includedBps, buyersBps));
     }
 
-    /** The tax above a lease's own rate at which its hours after a time were bought. */
-    private static long addedTaxMicros(Lease lease, long afterS) {
-        long micros = 0;
-        long toS = lease.endS;
-        for (Map.Entry<Long, Long> rate : lease.heldTaxBps.descendingMap().entrySet()) {
-            long fromS = Math.min(toS, Math.max(afterS, rate.getKey()));
-            long rentMicros = Hours.rentMicros(lease, fromS, toS);
-            micros += Vat.convertMicros(rentMicros, Vat.includedBps(lease), rate.getValue()) - rentMicros;
-            toS = fromS;
-        }
-        return micros;
-    }
-
     /** The rent of the time that this commit has settled without paying it. It stays held until the next release. */
     private long unusedMicros(Lease before, Lease lease) {
         long heldMicros = Hours.rentMicros(lease, before.settledS, lease.settledS)
-                + addedTaxMicros(lease, before.settledS)
-                - addedTaxMicros(lease, lease.settledS);
+                + Vat.addedMicros(lease, before.settledS)
+                - Vat.addedMicros(lease, lease.settledS);
         long paidMicros = GridStore.sumMicros(commit.entries(GridEntryType.USAGE, lease), leg -> "rent"
                 .equals(leg.from().name()));
         return Math.max(0, heldMicros - paidMicros);
@@ -129,7 +115,7 @@ record HoldRules(Commit commit) {
                 || lease.origin == Lease.Origin.BID && before.state == LeaseState.PENDING;
         long roundingMicros = lease.pricesMicros.size() + lease.paidMicros.size();
         long maxMicros = isTrimmed
-                ? neededMicros + addedTaxMicros(lease, lease.settledS) + unusedMicros(before, lease)
+                ? neededMicros + Vat.addedMicros(lease, lease.settledS) + unusedMicros(before, lease)
                 : before.heldMicros + before.pendingMicros + fundedMicros(lease);
         commit.requireWithin(
                 "wrong-held-rent",

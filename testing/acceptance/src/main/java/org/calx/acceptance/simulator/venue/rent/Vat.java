@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.rent;
 
+import java.util.Map;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.state.Document;
 import org.calx.grid.state.Lease;
@@ -22,6 +23,27 @@ public final class Vat {
     /** Returns a net amount at a deal's prices. */
     static long grossMicros(Document deal, long micros) {
         return convertMicros(micros, 0, includedBps(deal));
+    }
+
+    /** Returns the tax above a lease's own rate at which its hours after a time were bought. */
+    public static long addedMicros(Lease lease, long afterS) {
+        long micros = 0;
+        long toS = lease.endS;
+        for (Map.Entry<Long, Long> rate : lease.heldTaxBps.descendingMap().entrySet()) {
+            long fromS = Math.min(toS, Math.max(afterS, rate.getKey()));
+            long rentMicros = Hours.rentMicros(lease, fromS, toS);
+            micros += convertMicros(rentMicros, includedBps(lease), rate.getValue()) - rentMicros;
+            toS = fromS;
+        }
+        return micros;
+    }
+
+    /** Returns an amount at a lease's prices with the tax at which its next hours are bought. */
+    public static long atLatestRateMicros(Lease lease, long micros) {
+        return lease.heldTaxBps.isEmpty()
+                ? micros
+                : convertMicros(
+                        micros, includedBps(lease), lease.heldTaxBps.lastEntry().getValue());
     }
 
     /** Returns the amount that has the same net value at another rate. */
