@@ -116,6 +116,16 @@ class ClientTest(unittest.TestCase):
             self.assertIn("line 3: the secret CLIENT_ID is missing", errors.getvalue())
             self.assertIn("cancelled by the buyer", errors.getvalue())
 
+    def test_a_volume_is_filled_listed_and_fetched(self) -> None:
+        with tempfile.TemporaryDirectory() as home, contextlib.redirect_stdout(io.StringIO()) as out:
+            for text in ("first", "second"):
+                Path(home, "note").write_text(text)
+                self.assertEqual(0, compute.main(["volumes", "notes", "--put", f"{home}/note", "--path", "a/"]))
+            for words in ([], ["--keep", "2"], ["--get", home, "--at", "1"]):
+                self.assertEqual(0, compute.main(["volumes", "notes", *words]))
+            self.assertEqual("first", Path(home, "a/note").read_text())
+        self.assertRegex(out.getvalue(), r"\n6 .* a/note\n")
+
     def test_quotes_replace_each_other(self) -> None:
         self.client.call(
             "private/set_mmp_config", index_name="H100", mmp_group="desk", interval=60, frozen_time=0, quantity_limit=50

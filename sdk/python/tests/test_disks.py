@@ -38,7 +38,7 @@ class DiskTest(unittest.TestCase):
     def _run(self, *words: str) -> str:
         options = _arguments.build("calx compute")[0].parse_args(["disk", "--url", "http://venue.invalid", *words])
         out = io.StringIO()
-        with patch.object(Store, "_get", self._piece), contextlib.redirect_stdout(out), contextlib.redirect_stderr(out):
+        with patch.object(Store, "get", self._piece), contextlib.redirect_stdout(out), contextlib.redirect_stderr(out):
             compute._call(Mock(send=self._send), options)
         return out.getvalue()
 

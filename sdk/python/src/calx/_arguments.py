@@ -13,6 +13,7 @@ from calx import (
     _secrets,
     _ssh_files,
     _tenders,
+    _volumes,
     colleagues,
     disks,
     disputes,
@@ -175,7 +176,7 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     idle = "release a lease, or stop an instance, after so many idle minutes; 0 keeps it"
     instance_commands.add_wait_for(add("autostop", idle, "lease", "minutes"))
     add("check", "repeat the benchmark on a lease", "lease")
-    add("volumes", "list your volumes, as JSON")("--delete", help="delete this volume first")
+    _volumes.add_command(add)
     files = add("files", "show what you store at the venue, as JSON")
     files("--delete-uploads", action="store_true", help="first delete the uploaded folders that no open job needs")
     add("bill", "print a month's bill as CSV in the FOCUS 1.2 format")("--month")

@@ -22,12 +22,19 @@ _BLOCK_BYTES = 1 << 16
 _MAX_TRIES = 30
 _PROJECT_DIGITS = 16
 _TIMEOUT_S = 300
+_PROGRESS_BYTES = 256 << 20
+
+
+class RejectedPieceError(CalxError):
+    """The venue has rejected a transfer, as when the account's quota is full."""
 
 
 class Store:
     """One space of the store, whose tickets come from `tickets`. A transfer goes on where an earlier one stopped."""
 
     def __init__(self, url: str, tickets: Callable[[], str], ssl: SSLContext | None = None) -> None:
+        self.moved_bytes = 0
+        self.on_progress: Callable[[int], None] = lambda _: None
         self._url = url.rstrip("/") + "/data/grid/"
         self._tickets = tickets
         self._ticket = tickets()
@@ -51,7 +58,7 @@ class Store:
             self._add(path, "./" + name, link_target)
         self._append(bytes(2 * tarfile.BLOCKSIZE))
         self._cut()
-        return self._put("".join(self._index).encode())
+        return self.put("".join(self._index).encode())
 
     def download(self, archive: str, folder: Path) -> list[str]:
         """Unpacks an archive into a folder. Returns the links that were skipped because they lead out of it."""
@@ -67,11 +74,11 @@ class Store:
         """Completes a file that has the start of an archive, or none of it, after its first `offset` bytes."""
         with partial.open("ab") as out:
             had = out.tell()
-            for line in self._get(archive).decode().splitlines():
+            for line in self.get(archive).decode().splitlines():
                 name, size = line.split()
                 if had < offset + int(size):
                     out.truncate(offset)
-                    out.write(self._get(name))
+                    out.write(self.get(name))
                 offset += int(size)
 
     def _add(self, path: Path, name: str, link_target: str | None) -> None:
@@ -109,20 +116,29 @@ class Store:
 
     def _cut(self) -> None:
         if self._piece:
-            self._index.append(f"{self._put(bytes(self._piece))} {len(self._piece)}\n")
+            self._index.append(f"{self.put(bytes(self._piece))} {len(self._piece)}\n")
             self._piece.clear()
 
-    def _put(self, content: bytes) -> str:
+    def put(self, content: bytes) -> str:
+        """Uploads a piece unless the venue has it, and returns its name."""
         name = hashlib.sha256(content).hexdigest()
         if self._exchange("has/" + name, None) is None:
             self._exchange("pieces/" + name, content)
+            self._count(len(content))
         return name
 
-    def _get(self, name: str) -> bytes:
+    def get(self, name: str) -> bytes:
+        """Downloads a piece, and verifies it."""
         content = self._exchange("pieces/" + name, None)
         if content is None or hashlib.sha256(content).hexdigest() != name:
             raise CalxError("the venue no longer has these files")
+        self._count(len(content))
         return content
+
+    def _count(self, size: int) -> None:
+        self.moved_bytes += size
+        if self.moved_bytes % _PROGRESS_BYTES < size:
+            self.on_progress(self.moved_bytes)
 
     def _exchange(self, path: str, body: bytes | None) -> bytes | None:
         """None if there is no such piece."""
@@ -140,7 +156,7 @@ class Store:
                 if error.code == 403:
                     self._ticket = self._tickets()
                 elif error.code not in (502, 503, 504):
-                    break
+                    raise RejectedPieceError(f"cannot move files: {reason}") from error
             except OSError as error:
                 reason = str(error)
             time.sleep(delay_s)

@@ -18,6 +18,7 @@ from calx import (
     _secrets,
     _tenders,
     _trust,
+    _volumes,
     arrays,
     colleagues,
     disks,
@@ -125,6 +126,8 @@ def _call(client: Client, options: argparse.Namespace) -> int:
             return _run(client, jobs, options)
         case command if command in instance_commands.COMMANDS:
             instance_commands.call(client, options, lambda lines: _confirm_lines(options, lines))
+        case "volumes":
+            _volumes.call(client, options)
         case "disk":
             disks.call(client, options, lambda lines: _confirm_lines(options, lines))
         case "logs" if isinstance(options.job, str):
@@ -201,10 +204,6 @@ def _result(client: Client, options: argparse.Namespace) -> object:
             return client.send(grid.set_autostop(lease_id=options.lease, idle_minutes=options.minutes or None, **idle))
         case "files":
             return _storage(client, options.delete_uploads)
-        case "volumes":
-            if options.delete:
-                client.send(grid.delete_volume(name=options.delete))
-            return {"volumes": client.send(grid.get_volumes())}
         case "list" if options.entries:
             return {"entries": _entries(client, options.lease)}
         case _ if options.lease is not None:

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             RunningCommands.CopyCommand.class,
             RunningCommands.TunnelCommand.class,
             RunningCommands.FilesCommand.class,
-            RunningCommands.VolumesCommand.class,
+            VolumesCommand.class,
             AutostopCommand.class,
             RunningCommands.CheckLeaseCommand.class,
             BuyerCommands.CancelCommand.class,

@@ -22,6 +22,7 @@ import org.calx.grid.cli.SshCommands;
 import org.calx.grid.cli.TeamCommands;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.cli.internal.DiskCommands;
+import org.calx.grid.cli.internal.VolumeCommands;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.HttpRpc;
@@ -149,6 +150,10 @@ abstract class GridCall implements Callable<Integer> {
 
     DiskCommands disks() {
         return new DiskCommands(rpc, data, PAUSE, terminal());
+    }
+
+    VolumeCommands volume(String name) {
+        return new VolumeCommands(rpc, data, PAUSE, terminal(), name);
     }
 
     JobCommands jobs() {

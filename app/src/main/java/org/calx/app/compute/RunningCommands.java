@@ -362,17 +362,6 @@ final class RunningCommands {
         }
     }
 
-    @Command(name = "volumes", description = "List your volumes, or delete one.")
-    static final class VolumesCommand extends GridCall {
-        @Option(names = "--delete", paramLabel = "NAME", description = "Delete this volume with its contents.")
-        private String deleted;
-
-        @Override
-        void run() {
-            jobs().volumes(Optional.ofNullable(deleted));
-        }
-    }
-
     @Command(name = "check", description = "Repeat the benchmark on a lease. A node that fails loses its grade.")
     static final class CheckLeaseCommand extends GridCall {
         @Parameters(paramLabel = "LEASE", description = "The lease's number.")

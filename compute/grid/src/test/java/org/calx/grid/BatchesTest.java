@@ -262,14 +262,17 @@ class BatchesTest extends MarketTestBase {
     }
 
     @Test
-    void readersShareAVolumeAndWritersWaitTheirTurn() {
+    void readersNeverWaitAndWritersWaitTheirTurn() {
         market.cluster(SELLER, 4, "3.60", 0);
         sync(Syncing.VOLUMES, Batching.SHARED_VOLUMES);
         Batch writer = batch(NODE + "volumes: {models: cache}", false, null);
         Batch reader = batch(NODE + "volumes: {models: {name: cache, read_only: true}}", false, null);
         assertThatThrownBy(() -> run(reader)).hasMessageContaining("you have no volume cache");
         List<Long> jobs = List.of(run(writer), run(reader), run(reader), run(writer));
-        assertThat(job(jobs.get(1)).message().orElseThrow())
+        assertThat(sync(Syncing.VOLUMES, Batching.SHARED_VOLUMES).details())
+                .extracting(Syncing.Details::jobId)
+                .isEqualTo(jobs.subList(0, 3));
+        assertThat(job(jobs.getLast()).message().orElseThrow())
                 .endsWith("the volume cache is in use by job " + jobs.getFirst());
 
         market.call(ALICE, "cancel_job", new JobId(jobs.getFirst()), JobView.class);
@@ -278,8 +281,7 @@ class BatchesTest extends MarketTestBase {
 
         assertThat(sync(Syncing.VOLUMES, Batching.SHARED_VOLUMES).details())
                 .extracting(Syncing.Details::jobId)
-                .isEqualTo(jobs.subList(1, 3));
-        assertThat(job(jobs.getLast()).message().orElseThrow()).contains("is being read by job " + jobs.get(1));
+                .isEqualTo(jobs.subList(1, 4));
         assertThatThrownBy(() -> market.call(ALICE, "delete_volume", new VolumeName("cache"), String.class))
                 .hasMessageContaining("the volume cache is in use");
     }

@@ -152,6 +152,20 @@ class ColleaguesDataTest extends RelayTestBase {
     }
 
     @Test
+    void anUploadedVolumeIsItsMakersUntilItIsShared() {
+        Map<String, Object> put = Map.of("name", "box", "use", "put");
+        call(MAKER, "open_volume", put);
+        call(MEMBER, "open_volume", Map.of("name", "box", "use", "get"));
+        assertThatThrownBy(() -> call(MEMBER, "open_volume", put)).hasMessageContaining("not shared");
+        assertThatThrownBy(() -> submit(MEMBER, WRITER)).hasMessageContaining("not shared");
+
+        call(MAKER, "set_volume", Map.of("name", "box", "shared", true));
+
+        call(MEMBER, "open_volume", put);
+        ended(MEMBER, WRITER);
+    }
+
+    @Test
     void onlyAnAdminDeletesTheDataOfTheWholeAccount() {
         Map<String, Object> job = Map.of("job_id", ended(ACCOUNT, WRITER));
         startInstance(ACCOUNT);

@@ -121,7 +121,9 @@ public final class Tasks {
             @Field(value = "The size of its archive.", unit = "bytes")
             long bytes,
 
-            @Field("The last job that was given it.") long jobId,
+            @Field("The last job that was given it; 0 after an upload.")
+            long jobId,
+
             @Field("Whether that job still has it.") boolean isInUse) {}
 
     /** Names a volume. */

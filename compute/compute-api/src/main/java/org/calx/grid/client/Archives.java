@@ -66,9 +66,14 @@ public final class Archives {
             cutIf(bytes >= OWN_PIECES_BYTES);
         }
         cutIf(true);
-        Piece index = put(Pieces.index(pieces));
+        return finish(Pieces.index(pieces));
+    }
+
+    /** Uploads an index, waits until all pieces have arrived, and returns the archive's id. */
+    public String finish(byte[] index) {
+        Piece named = put(index);
         awaitSent();
-        return index.sha256();
+        return named.sha256();
     }
 
     /** With its padding. A size that cannot be read costs only a well-placed cut. */
@@ -76,6 +81,17 @@ public final class Archives {
         String octal =
                 header.length < BLOCK ? "" : new String(header, SIZE_OFFSET, SIZE_DIGITS, StandardCharsets.US_ASCII);
         return octal.matches("[0-7]+") ? Math.ceilDiv(Long.parseLong(octal, 8), BLOCK) * BLOCK : 0;
+    }
+
+    /** Adds at most a piece's worth of bytes to the archive that {@link #upload} then completes. */
+    public void append(byte[] bytes) {
+        append(bytes, bytes.length);
+    }
+
+    /** Adds a piece that the venue has to the archive that {@link #upload} then completes. */
+    public void append(Piece stored) {
+        cutIf(true);
+        pieces.add(stored);
     }
 
     private void append(byte[] bytes, int count) {
@@ -90,8 +106,8 @@ public final class Archives {
         }
     }
 
-    /** The next piece is read and hashed while the venue hashes and stores this one. */
-    private Piece put(byte[] content) {
+    /** Starts to upload a piece that the venue lacks. The caller prepares the next one meanwhile. */
+    public Piece put(byte[] content) {
         Piece named = Piece.of(content);
         awaitSent();
         sending = CompletableFuture.runAsync(
@@ -140,7 +156,8 @@ public final class Archives {
         }
     }
 
-    private byte[] get(String sha256) {
+    /** Downloads a piece, and verifies it. */
+    public byte[] get(String sha256) {
         byte[] content = exchange("pieces/" + sha256, null);
         if (!Piece.of(content).sha256().equals(sha256)) {
             throw new RpcException("rejected", "a piece of the archive is damaged");

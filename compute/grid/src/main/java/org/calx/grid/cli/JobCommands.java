@@ -170,7 +170,7 @@ public final class JobCommands {
         }
         List<List<Object>> rows = new ArrayList<>();
         rows.add(List.of("uploads", storage.uploadBytes(), "calx storage prune"));
-        rows.add(List.of("volumes", storage.volumeBytes(), "calx volume delete NAME"));
+        rows.add(List.of("volumes", storage.volumeBytes(), "calx volume delete NAME, or set NAME --keep 1"));
         rows.add(List.of("outputs", storage.outputBytes(), "calx job delete-outputs JOB"));
         storage.outputs().forEach(each -> rows.add(List.of("  of job " + each.jobId(), each.bytes(), "")));
         String head =

@@ -74,9 +74,11 @@ public final class FileStore implements DataHandler {
     private static final long BLOCK_BYTES = 4_096;
 
     final FileShares shares;
+    final KeptArchives archives;
+    final TarViews tarViews;
 
     private final OwnedStorage storage;
-    private final KeptArchives archives;
+
     private final Tickets tickets;
     private final Slots transfers;
 
@@ -99,6 +101,7 @@ public final class FileStore implements DataHandler {
         storage = new OwnedStorage(
                 bucket.isPresent() ? new BucketStorage(bucket.get(), root) : new FolderStorage(root), shares::forget);
         archives = new KeptArchives(storage);
+        tarViews = new TarViews(storage);
         transfers = new Slots(fairShares.levels(), Limit.TRANSFERS, MAX_TRANSFERS);
         this.tickets = tickets;
     }
@@ -138,11 +141,15 @@ public final class FileStore implements DataHandler {
             if (isPut) {
                 return transfer(grant, space, name, body);
             }
-            if ("has".equals(parts.group(1)) && archives.isBad(space, name)) {
+            boolean isProbe = "has".equals(parts.group(1));
+            if (isProbe && archives.isBad(space, name)) {
                 throw new NoSuchFileException(name);
             }
-            storage.touch(space, name);
-            return "has".equals(parts.group(1)) ? Reply.of(HTTP_OK, "") : transfer(grant, space, name, null);
+            // After a loss, a version that was read last must not pass for the one that was saved last.
+            if (isProbe || !space.name().startsWith(VOLUME)) {
+                storage.touch(space, name);
+            }
+            return isProbe ? Reply.of(HTTP_OK, "") : transfer(grant, space, name, null);
         } catch (NoSuchFileException e) {
             return Reply.of(HTTP_NOT_FOUND, "the venue no longer has these files");
         } catch (ApiException e) {
@@ -166,14 +173,18 @@ public final class FileStore implements DataHandler {
             }
         }
         try {
-            return new Reply(HTTP_OK, storage.bytes(space, name), new FilterInputStream(storage.open(space, name)) {
+            long bytes = storage.bytes(space, name);
+            Reply found = bytes < 0
+                    ? Reply.of(HTTP_OK, tarViews.read(space, name))
+                    : new Reply(HTTP_OK, bytes, storage.open(space, name));
+            return new Reply(HTTP_OK, found.bytes(), new FilterInputStream(found.body()) {
                 @Override
                 public void close() throws IOException {
                     slot.close();
                     super.close();
                 }
             });
-        } catch (IOException | ApiException e) {
+        } catch (IOException | RuntimeException e) {
             slot.close();
             throw e;
         }
@@ -297,23 +308,15 @@ public final class FileStore implements DataHandler {
 
     /** Deletes a space's pieces, except those of an archive, which may be null. Deletes nothing unless that archive is whole. */
     void retainArchive(int accountId, String spaceName, String archive) {
-        if (storage.hasLostSaves()) {
-            return;
+        retainArchives(accountId, spaceName, Stream.ofNullable(archive).toList());
+    }
+
+    /** Deletes a space's pieces, except those of some archives. Deletes nothing unless all of these are whole. */
+    void retainArchives(int accountId, String spaceName, List<String> kept) {
+        if (!storage.hasLostSaves()) {
+            tidy(() -> archives.namesIfWhole(new Space(accountId, spaceName), kept)
+                    .ifPresent(names -> retain(accountId, spaceName, names)));
         }
-        if (archive == null) {
-            retain(accountId, spaceName, Set.of());
-            return;
-        }
-        Space space = new Space(accountId, spaceName);
-        tidy(() -> {
-            KeptArchives.Reading reading = archives.read(space, archive);
-            if (reading.isWhole()) {
-                retain(accountId, spaceName, reading.names());
-            } else if (!spaceName.startsWith(OUTPUTS) || !storage.list(space).isEmpty()) {
-                // Outputs of which nothing is left have expired.
-                archives.report(space, reading);
-            }
-        });
     }
 
     /** An archive's pieces; empty unless all of them are there. */
@@ -340,6 +343,7 @@ public final class FileStore implements DataHandler {
     /** Deletes what has not been used for long, and the uploads of accounts above their quota. @param busy accounts with open jobs, which keep their folders @param open those jobs' spaces */
     void prune(Set<Integer> busy, Set<String> open, Instant now) {
         tidy(archives::recheck);
+        tidy(tarViews::prune);
         tidy(() -> storage.spaces()
                 .forEach(space -> tidy(() -> {
                     if (erased.contains(space.accountId())) {

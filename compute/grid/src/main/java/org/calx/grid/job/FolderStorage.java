@@ -110,6 +110,10 @@ final class FolderStorage implements PieceStorage {
         if (StrictFiles.exists(file)) {
             return false;
         }
+        if (space.name().startsWith(FileStore.VOLUME)) {
+            // Recovery orders a volume's versions by these times, so all must come from the clock that touch uses.
+            Files.setLastModifiedTime(draft, FileTime.from(Environment.now()));
+        }
         DurableFiles.publish(draft, file);
         return true;
     }

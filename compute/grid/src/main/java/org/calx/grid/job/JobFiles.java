@@ -100,15 +100,7 @@ public record JobFiles(Grid grid, FileStore files) {
             sweep(job);
         }
         long freeBytes = files.freeBytes(job.accountId);
-        // The provider has the final outputs, and their own checkpoint must not keep them out of the quota.
-        if (freeBytes < Pieces.MAX_BYTES
-                && job.checkpointS > 0
-                && job.archiveAttempt == job.attempt
-                && report.attempt() == job.attempt) {
-            grid.changed(job).outputsArchive = null;
-            job.checkpointS = 0;
-            job.archiveAttempt = 0;
-        }
+
         if (report.attempt() == job.attempt) {
             grid.changed(job).undeliveredAttempt = job.attempt;
             job.outputsNote = reason;
@@ -134,6 +126,16 @@ public record JobFiles(Grid grid, FileStore files) {
             grid.changed(job).checkpointNote = note;
             job.checkpointS = report.archive().isPresent() ? grid.nowS() : job.checkpointS;
             report.archive().ifPresent(_ -> JobDeadline.onCheckpoint(job, grid.nowS()));
+        }
+        boolean isUnsaved = FailureCause.decode(report.note()) == FailureCause.NO_CHECKPOINT;
+        if (isUnsaved != (job.unsavedAttempt == job.attempt)) {
+            grid.changed(job).unsavedAttempt = isUnsaved ? job.attempt : 0;
+            if (isUnsaved) {
+                notifyBuyer(job, "checkpoint_missing");
+            }
+        }
+        if (isUnsaved && files.freeBytes(job.accountId) < Pieces.MAX_BYTES) {
+            new Volumes(grid, files).sweep(job);
         }
         sweep(job);
         return new Syncing.Deferral(

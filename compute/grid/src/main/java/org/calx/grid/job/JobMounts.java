@@ -224,7 +224,7 @@ final class JobMounts {
 
     private void addVolume(Place place, Node node, boolean isReadOnly) {
         String name = text(node, "a volume's name");
-        if (!name.matches("[a-z0-9][a-z0-9-]{0,59}")) {
+        if (!name.matches(Volumes.NAME)) {
             throw at(node, "a volume's name must be small letters, digits and hyphens");
         }
         if (volumes.containsValue(name)) {

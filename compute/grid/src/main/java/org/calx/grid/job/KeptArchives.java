@@ -88,9 +88,25 @@ final class KeptArchives {
                 .collect(Collectors.toSet());
     }
 
-    /** Reports a space's kept archive until it is whole again, or {@linkplain #forget no longer kept}. */
-    void report(Space space, Reading reading) {
-        damaged.put(space, reading);
+    /**
+     * Returns the names of the pieces of some kept archives, or empty if one is damaged. That one is reported until it is
+     * whole again, or {@linkplain #forget no longer kept}.
+     */
+    Optional<Set<String>> namesIfWhole(Space space, List<String> archives) {
+        Set<String> names = new HashSet<>();
+        for (String archive : archives.reversed()) {
+            Reading reading = read(space, archive);
+            if (!reading.isWhole()) {
+                // Outputs of which nothing is left have expired.
+                if (!space.name().startsWith(FileStore.OUTPUTS)
+                        || !storage.list(space).isEmpty()) {
+                    damaged.put(space, reading);
+                }
+                return Optional.empty();
+            }
+            names.addAll(reading.names());
+        }
+        return Optional.of(names);
     }
 
     void forget(Space space) {

@@ -6,6 +6,7 @@ import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Unclaimed;
+import org.calx.grid.internal.state.VolumeHistory;
 import org.calx.grid.internal.state.Workloads;
 import org.calx.grid.internal.storage.DiskCopies;
 import org.calx.grid.job.PieceStorage.Space;
@@ -51,23 +52,34 @@ record LostSaves(
 
     private void recoverVolume(Space space, String name) {
         Volume known = customers.account(space.accountId()).volumes.get(name);
-        archives.newest(space, known == null ? null : known.archive()).ifPresent(newest -> {
-            long jobId = known == null
-                    ? workloads.jobs().add(unclaimed.recoveredJob(space.accountId(), 1, "the volume " + name)).id
-                    : known.jobId();
-            transactions
-                    .changed(customers.account(space.accountId()))
-                    .volumes
-                    .put(name, new Volume(newest.archive(), newest.bytes(), jobId));
-            OpenItems items = new OpenItems(transactions.sql());
-            items.close(
-                    items.report(Difference.of(
-                            "volume",
-                            "the volume of job " + jobId,
-                            "the storage has newer contents than the store names",
-                            space.accountId())),
-                    "the volume has the newer contents");
-        });
+        VolumeVersions versions = new VolumeVersions(transactions, clock, customers, workloads.jobs());
+        VolumeHistory history = known == null ? new VolumeHistory() : versions.edit(space.accountId(), name);
+        archives.newest(space, known == null ? null : known.archive())
+                .filter(newest ->
+                        history.all().noneMatch(older -> older.archive().equals(newest.archive())))
+                .ifPresent(newest -> {
+                    long jobId = known == null
+                            ? workloads
+                                    .jobs()
+                                    .add(unclaimed.recoveredJob(space.accountId(), 1, "the volume " + name))
+                                    .id
+                            : known.jobId();
+                    transactions
+                            .changed(customers.account(space.accountId()))
+                            .volumes
+                            .putIfAbsent(name, new Volume(null, 0, jobId));
+                    versions.add(space.accountId(), name, new Volume(newest.archive(), newest.bytes(), jobId));
+                    OpenItems items = new OpenItems(transactions.sql());
+                    items.close(
+                            items.report(Difference.of(
+                                    "volume",
+                                    "the volume of job " + jobId,
+                                    "the storage has newer contents than the store names",
+                                    space.accountId())),
+                            "the volume has the newer contents");
+                });
+        history.forget(older -> older.version() < history.lastNumber
+                && !archives.read(space, older.archive()).isWhole());
     }
 
     /** They count as a checkpoint, because the job may still be running. */

@@ -11,6 +11,8 @@ import org.calx.grid.api.internal.Batching;
 import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.protocol.Pieces;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Table;
@@ -84,6 +86,11 @@ record StoredDisks(Transactions transactions, FileStore files, Volumes volumes) 
             job.env.put(Batching.READ_ONLY_VARIABLE, String.join(" ", mounts.readOnly()));
             volumes.give(job);
         });
+    }
+
+    @Override
+    public Optional<List<Syncing.Mount>> mountsFor(Cluster cluster, Job job) {
+        return volumes.mounts(cluster, job);
     }
 
     private static Optional<JobMounts> mounts(Instance instance) {

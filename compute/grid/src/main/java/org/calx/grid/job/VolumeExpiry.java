@@ -9,7 +9,6 @@ import org.calx.grid.internal.state.Notifier;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Table;
-import org.calx.grid.state.Volume;
 import org.calx.service.account.Notice;
 import org.calx.support.internal.limits.TrustLevel;
 
@@ -32,6 +31,7 @@ record VolumeExpiry(
     }
 
     private void check(Account account) {
+        volumes.tidyIdle(id(account));
         long nowS = clock.nowS();
         // A restricted account cannot save its volumes.
         if (!isAboveQuota(account) || !customers.isActive(id(account))) {
@@ -50,8 +50,20 @@ record VolumeExpiry(
 
     private boolean isAboveQuota(Account account) {
         return volumes.files().shares.level(id(account)) == TrustLevel.UNFUNDED
-                && account.volumes.values().stream().mapToLong(Volume::bytes).sum()
-                        > volumes.files().shares.quotaBytes(id(account));
+                && storedBytes(account) > volumes.files().shares.quotaBytes(id(account));
+    }
+
+    /** Versions share pieces, so only the storage knows what several of them take. */
+    private long storedBytes(Account account) {
+        return account.volumes.keySet().stream()
+                .mapToLong(name -> hasOldVersions(account, name)
+                        ? volumes.files().shares.bySpace(id(account)).getOrDefault(FileStore.VOLUME + name, 0L)
+                        : account.volumes.get(name).bytes())
+                .sum();
+    }
+
+    private boolean hasOldVersions(Account account, String name) {
+        return volumes.versions().read(id(account), name).versions.size() > 1;
     }
 
     private void announce(Account account, long dueS, boolean isReminder) {
@@ -68,6 +80,10 @@ record VolumeExpiry(
                 .sorted(Comparator.comparingLong(
                         name -> -account.volumes.get(name).bytes()))
                 .toList();
+        List<String> withOldVersions = largestFirst.stream()
+                .filter(name -> hasOldVersions(account, name))
+                .toList();
+        withOldVersions.forEach(name -> volumes.keep(id(account), name, 1));
         for (String name : largestFirst) {
             // Waits for a job that needs the largest, since deleting smaller ones in its place would lose more.
             if (!isAboveQuota(account) || volumes.whyNeeded(id(account), name).isPresent()) {
@@ -75,7 +91,7 @@ record VolumeExpiry(
             }
             volumes.remove(id(account), name);
         }
-        if (account.volumes.size() < largestFirst.size()) {
+        if (account.volumes.size() < largestFirst.size() || !withOldVersions.isEmpty()) {
             notify(account, Notice.of(Notice.Topic.STANDING).inState("volumes_deleted"));
         }
     }

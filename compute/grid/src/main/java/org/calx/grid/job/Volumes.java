@@ -1,29 +1,54 @@
 package org.calx.grid.job;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.Tasks.VolumeView;
+import org.calx.grid.api.internal.Versioning;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.state.JobDeadline;
+import org.calx.grid.internal.state.VolumeHistory;
+import org.calx.grid.internal.storage.VolumeDesk;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Document;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Texts;
 import org.calx.grid.state.Volume;
+import org.calx.service.method.ApiError;
 import org.calx.service.method.ApiException;
 
-/** Folders that outlive jobs. A job gets a copy of a volume's contents, and replaces them unless it only reads; see {@link VolumeClaims}. */
+/** Folders that outlive jobs. A job gets a copy of a volume's latest version, and saves the next unless it only reads. */
 public record Volumes(Grid grid, FileStore files) {
+    static final String NAME = "[a-z0-9][a-z0-9-]{0,59}";
+
     private static final int MAX_PER_ACCOUNT = 100;
+
+    /** Answers the requests about versions. Internal: not a supported API. */
+    public VolumeDesk desk() {
+        return new VolumeRequests(this, versions(), new JobFiles(grid, files), grid.ownership, grid.actor);
+    }
+
+    VolumeVersions versions() {
+        return new VolumeVersions(grid, grid.clock, grid.customers, grid.jobs);
+    }
+
+    Volume require(int accountId, String name) {
+        return Optional.ofNullable(of(accountId).get(name))
+                .orElseThrow(() -> GridErrors.NOT_FOUND.because("you have no volume " + Texts.line(name)));
+    }
 
     /** An account's volumes. */
     public List<VolumeView> list(int accountId) {
@@ -43,6 +68,9 @@ public record Volumes(Grid grid, FileStore files) {
 
     /** A provider that is away must not keep it for ever. */
     private boolean isInUse(Volume volume) {
+        if (volume.jobId() == 0) {
+            return false;
+        }
         Job job = grid.jobs.find(volume.jobId()).orElseThrow();
         return job.isOpen()
                 || job.isDelivering()
@@ -83,6 +111,10 @@ public record Volumes(Grid grid, FileStore files) {
 
     /** Rejects a caller whose job would overwrite a colleague's volume. Timed work was checked when it was ordered. */
     void requireWritable(int accountId, String name) {
+        if (of(accountId).containsKey(name) && versions().read(accountId, name).ownerId != null) {
+            grid.actor.caller().ifPresent(_ -> grid.ownership.requireControl(owner(accountId, name)));
+            return;
+        }
         firstJob(accountId, name)
                 .filter(job -> grid.actor.caller().isPresent() && !grid.ownership.mayControl(job))
                 .ifPresent(job -> {
@@ -90,6 +122,20 @@ public record Volumes(Grid grid, FileStore files) {
                             + grid.ownership.root(job).ownerId + " and is not shared; mount it with read_only, "
                             + "or ask its owner or an admin to share job " + job.id);
                 });
+    }
+
+    /** Returns a document with an existing volume's owner and sharing. */
+    Document owner(int accountId, String name) {
+        VolumeHistory history = versions().read(accountId, name);
+        Document own = new Document() {};
+        own.accountId = accountId;
+        own.ownerId = Objects.requireNonNullElse(history.ownerId, 0);
+        own.isShared = history.isShared;
+        return firstJob(accountId, name)
+                .or(() -> grid.jobs.find(of(accountId).get(name).jobId()))
+                .filter(_ -> history.ownerId == null)
+                .map(grid.ownership::root)
+                .orElse(own);
     }
 
     private Optional<Job> firstJob(int accountId, String name) {
@@ -105,6 +151,7 @@ public record Volumes(Grid grid, FileStore files) {
             if (account.volumes.putIfAbsent(name, new Volume(null, 0, job.id)) == null) {
                 account.volumeFirstJobs.put(name, job.id);
             }
+            versions().edit(job.accountId, name);
         }
     }
 
@@ -123,57 +170,93 @@ public record Volumes(Grid grid, FileStore files) {
     /** Lets the cluster that runs a job move one of its volumes, and takes the new contents. A repeat changes nothing. */
     public Ticket call(Cluster cluster, Syncing.VolumeCall call) {
         Job job = new JobFiles(grid, files).latest(cluster, call.jobId(), call.attempt());
-        Volume volume = of(job.accountId).get(call.volume());
-        if (job.isOpen()
-                && job.readOnlyVolumes.contains(call.volume())
-                && call.archive().isEmpty()) {
-            return new Ticket(files.ticket(job.accountId, FileStore.VOLUME + call.volume(), false));
+        String name = call.volume();
+        String space = FileStore.VOLUME + name;
+        if (job.isOpen() && mounts(cluster, job).isEmpty()) {
+            throw ApiError.SERVICE_UNAVAILABLE.because("the venue cannot read these files now; try again");
         }
-        if (volume == null || volume.jobId() != job.id || job.outputsAttempt == job.attempt) {
-            throw GridErrors.NOT_FOUND.because(
-                    "job " + job.id + " no longer has the volume " + Texts.line(call.volume()));
+        if (job.isOpen() && job.readOnlyVolumes.contains(name) && call.archive().isEmpty()) {
+            return new Ticket(files.ticket(job.accountId, space, false));
         }
-        String space = FileStore.VOLUME + call.volume();
+        Volume volume = writtenBy(job, name);
         call.archive().ifPresent(archive -> {
-            List<Pieces.Piece> pieces = files.pieces(job.accountId, space, archive)
-                    .orElseThrow(() -> ApiException.invalid("archive", "is not the id of a complete upload"));
-            grid.changed(grid.account(job.accountId))
-                    .volumes
-                    .put(
-                            call.volume(),
-                            new Volume(
-                                    archive,
-                                    pieces.stream()
-                                            .mapToLong(Pieces.Piece::bytes)
-                                            .sum(),
-                                    job.id));
+            versions().add(job.accountId, name, uploaded(job.accountId, name, archive, job.id));
             if (job.deadline != null && !archive.equals(volume.archive())) {
                 JobDeadline.onCheckpoint(grid.changed(job), grid.nowS());
             }
-            grid.sql().afterCommit(() -> files.retainArchive(job.accountId, space, archive));
+            versions().tidy(job.accountId, name, files);
         });
         return new Ticket(files.ticket(job.accountId, space, true));
+    }
+
+    /** Returns a volume that a job may still save. */
+    Volume writtenBy(Job job, String name) {
+        Volume volume = of(job.accountId).get(name);
+        if (volume == null || volume.jobId() != job.id || job.outputsAttempt == job.attempt) {
+            throw GridErrors.NOT_FOUND.because("job " + job.id + " no longer has the volume " + Texts.line(name));
+        }
+        return volume;
+    }
+
+    /** Returns the volume that a whole upload makes. */
+    Volume uploaded(int accountId, String name, String archive, long jobId) {
+        List<Pieces.Piece> pieces = files.pieces(accountId, FileStore.VOLUME + name, archive)
+                .orElseThrow(() -> ApiException.invalid("archive", "is not the id of a complete upload"));
+        return new Volume(
+                archive, pieces.stream().mapToLong(Pieces.Piece::bytes).sum(), jobId);
+    }
+
+    /** Returns a job's volumes in a form that its cluster reads, or empty while that is being prepared. */
+    Optional<List<Syncing.Mount>> mounts(Cluster cluster, Job job) {
+        boolean needsTar = job.state == JobState.QUEUED && !cluster.features.contains(Versioning.FEATURE);
+        List<Syncing.Mount> mounts = new ArrayList<>();
+        for (Map.Entry<String, String> mount : job.volumes.entrySet()) {
+            String name = mount.getValue();
+            Optional<String> archive = versions().archiveFor(job, name);
+            if (needsTar && archive.isPresent()) {
+                archive = files.tarViews.archiveOf(
+                        new PieceStorage.Space(job.accountId, FileStore.VOLUME + name), archive.get());
+                if (archive.isEmpty()) {
+                    return Optional.empty();
+                }
+            }
+            mounts.add(new Syncing.Mount(name, mount.getKey(), archive));
+        }
+        return Optional.of(mounts);
     }
 
     /** Deletes the pieces of unfinished uploads to the volumes that a job has. */
     void sweep(Job job) {
         of(job.accountId).forEach((name, volume) -> {
             if (volume.jobId() == job.id) {
-                grid.sql()
-                        .afterCommit(
-                                () -> files.retainArchive(job.accountId, FileStore.VOLUME + name, volume.archive()));
+                versions().tidy(job.accountId, name, files);
             }
         });
     }
 
+    /** Deletes what readers and abandoned uploads have left in the volumes to which nothing is being uploaded. */
+    void tidyIdle(int accountId) {
+        of(accountId).forEach((name, volume) -> {
+            VolumeHistory history = versions().read(accountId, name);
+            boolean hasLeftovers = history.uploadUntilS != 0 || !history.retired.isEmpty();
+            if (hasLeftovers && history.uploadUntilS < grid.nowS() && !isInUse(volume)) {
+                versions().tidy(accountId, name, files);
+            }
+        });
+    }
+
+    /** Sets how many versions a volume keeps, and deletes the others unless a job reads them. */
+    void keep(int accountId, String name, int count) {
+        VolumeHistory history = versions().edit(accountId, name);
+        history.keep = count;
+        history.downloads.clear();
+        versions().tidy(accountId, name, files);
+    }
+
     /** Deletes a volume with its contents. */
     public void delete(int accountId, String name) {
-        if (!of(accountId).containsKey(name)) {
-            throw GridErrors.NOT_FOUND.because("you have no volume " + Texts.line(name));
-        }
-        firstJob(accountId, name)
-                .or(() -> grid.jobs.find(of(accountId).get(name).jobId()))
-                .ifPresent(grid.ownership::requireDeletion);
+        require(accountId, name);
+        grid.ownership.requireDeletion(owner(accountId, name));
         whyNeeded(accountId, name).ifPresent(reason -> {
             throw GridErrors.WRONG_STATE.because(reason);
         });
@@ -184,12 +267,16 @@ public record Volumes(Grid grid, FileStore files) {
     Optional<String> whyNeeded(int accountId, String name) {
         VolumeClaims claims = new VolumeClaims(this, accountId);
         JobQueue.waiting(grid, accountId).forEach(claims::add);
-        return claims.obstacle(0, List.of(name), Set.of());
+        return claims.obstacle(0, List.of(name), Set.of()).or(() -> grid.jobs.open().stream()
+                .filter(job -> job.accountId == accountId && job.isOpen() && job.readOnlyVolumes.contains(name))
+                .map(job -> "the volume " + name + " is being read by job " + job.id)
+                .findFirst());
     }
 
     void remove(int accountId, String name) {
         grid.changed(grid.account(accountId)).volumes.remove(name);
         grid.account(accountId).volumeFirstJobs.remove(name);
+        grid.account(accountId).volumeHistories.remove(name);
         grid.sql().afterCommit(() -> files.retain(accountId, FileStore.VOLUME + name, Set.of()));
     }
 
@@ -203,11 +290,14 @@ public record Volumes(Grid grid, FileStore files) {
 
     /** Empties those of them that name this archive. */
     public void empty(int accountId, String archive) {
-        grid.changed(grid.account(accountId))
-                .volumes
-                .replaceAll((name, volume) -> archive.equals(volume.archive()) && isMissing(accountId, name, volume)
-                        ? new Volume(null, 0, volume.jobId())
-                        : volume);
+        new TreeMap<>(of(accountId)).forEach((name, volume) -> {
+            if (archive.equals(volume.archive()) && isMissing(accountId, name, volume)) {
+                versions().edit(accountId, name).forget(each -> files.pieces(
+                                accountId, FileStore.VOLUME + name, each.archive())
+                        .isEmpty());
+                grid.account(accountId).volumes.put(name, new Volume(null, 0, volume.jobId()));
+            }
+        });
     }
 
     private boolean isMissing(int accountId, String name, Volume volume) {

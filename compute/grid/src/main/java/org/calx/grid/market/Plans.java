@@ -32,6 +32,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.service.method.ApiError;
 
 /** Derives what each agent's engine should hold from the leases and jobs. Nothing of it is stored. */
 public final class Plans {
@@ -78,18 +79,17 @@ public final class Plans {
                         Optional.ofNullable(job.outputsArchive),
                         job.inputs,
                         Optional.ofNullable(job.outputsTo),
-                        job.volumes.entrySet().stream()
-                                .map(mount -> new Syncing.Mount(
-                                        mount.getValue(),
-                                        mount.getKey(),
-                                        Optional.ofNullable(grid.accounts
-                                                .get(job.accountId)
-                                                .volumes
-                                                .get(mount.getValue())
-                                                .archive())))
-                                .toList(),
+                        mounts(job)
+                                .orElseThrow(() -> ApiError.SERVICE_UNAVAILABLE.because(
+                                        "the venue cannot read these files now; try again")),
                         job.units))
                 .toList();
+    }
+
+    private Optional<List<Syncing.Mount>> mounts(Job job) {
+        return job.volumes.isEmpty()
+                ? Optional.of(List.of())
+                : grid.diskFiles.mountsFor(grid.cluster(grid.leases.get(job.leaseId).clusterId), job);
     }
 
     /**
@@ -136,6 +136,7 @@ public final class Plans {
                         .filter(job -> job.state == Work.JobState.RUNNING || grid.isActive(job.accountId))
                         .filter(job -> job.interruptedS == 0 && !grid.ownership.waitsOnLease(job))
                         .filter(job -> !LeaseUse.isCrowdedOut(job, grid.leases.get(job.leaseId), nowS))
+                        .filter(job -> mounts(job).isPresent())
                         .flatMap(job -> secrets.apply(job).map(open -> order(job, open)).stream())
                         .toList());
         long revision = 1

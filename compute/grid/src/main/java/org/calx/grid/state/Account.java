@@ -14,6 +14,7 @@ import org.calx.grid.internal.state.KeptFolder;
 import org.calx.grid.internal.state.ProviderRecord;
 import org.calx.grid.internal.state.SoldRent;
 import org.calx.grid.internal.state.StoredSecret;
+import org.calx.grid.internal.state.VolumeHistory;
 import org.calx.model.Rating;
 import org.calx.service.internal.facts.EstateFacts.PledgeLimit;
 
@@ -86,6 +87,8 @@ public final class Account extends Document {
 
     /** The job that created each volume, whose owner and sharing apply to it. Volumes of earlier releases have none. */
     public Map<String, Long> volumeFirstJobs = new TreeMap<>();
+    /** The versions of each volume, unless only an earlier release has used it. Internal: not a supported API. */
+    public Map<String, VolumeHistory> volumeHistories = new TreeMap<>();
 
     /** The working folders that its leases have left, oldest first. */
     public List<KeptFolder> savedFolders = new ArrayList<>();

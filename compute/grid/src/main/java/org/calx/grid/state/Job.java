@@ -133,6 +133,8 @@ public final class Job extends Document {
 
     /** Why its last checkpoint was not saved, or where; null if there is nothing to say. */
     public String checkpointNote;
+    /** The attempt whose files are not being saved, for the reason in {@link #checkpointNote}; 0 if none. */
+    public int unsavedAttempt;
 
     /** How many of its lease's GPUs or cores it uses; 0 for all. */
     public int units;
@@ -249,6 +251,9 @@ public final class Job extends Document {
     private String fullMessage() {
         if (isWaiting() && waitReason != null) {
             return "it waits, at no cost: " + waitReason;
+        }
+        if (state == JobState.RUNNING && unsavedAttempt == attempt) {
+            return message == null ? checkpointNote : message + "; " + checkpointNote;
         }
         if (undeliveredAttempt != attempt || outputsNote == null) {
             return message;

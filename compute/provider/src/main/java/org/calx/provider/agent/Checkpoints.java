@@ -12,21 +12,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.client.RpcException;
+import org.calx.grid.client.internal.versions.FileEntry;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.internal.volumes.HeldBackFiles;
 import org.calx.provider.storage.S3;
 import org.calx.provider.storage.StorageRules;
 import org.calx.provider.storage.TarFiles;
 
 /**
  * Saves one running job's outputs and volumes from time to time, so that a dead node loses little. Each is packed completely before any of
- * it is sent, and only if nothing in it was being written. One thread at a time runs {@link #save}.
+ * it is sent, without the files that were being written. One thread at a time runs {@link #save}.
  */
 final class Checkpoints {
     /** The packer's argument for a running job. */
@@ -38,6 +43,13 @@ final class Checkpoints {
 
     /** A pause lasts this many times as long as the work before it, which so takes little of the job's disk and the provider's link. */
     private static final int PAUSE_FACTOR = 4;
+
+    /** The owner is notified of files that have not been saved for this long, even if nothing has failed. */
+    private static final long MAX_UNSAVED_S = 3_600;
+    /** How often in an interval a file is tried again that has just been held back. */
+    private static final int HELD_TRIES = 4;
+    /** The packer's last line: a fingerprint, and whether a list of held files follows the archive. */
+    private static final Pattern RESULT = Pattern.compile("([0-9a-f]{32})( held)?");
 
     private static final String OUTPUTS = "";
 
@@ -53,6 +65,9 @@ final class Checkpoints {
     /** Of what was last saved, by volume. */
     private final Map<String, String> fingerprints = new HashMap<>();
 
+    private final Map<String, HeldBackFiles> held = new TreeMap<>();
+    private final OutputCheckpoint outputs;
+    private final long firstS;
     private Map<String, String> objectDigests = Map.of();
     private String storageNote = "";
     private long savedS;
@@ -75,7 +90,9 @@ final class Checkpoints {
         this.clock = clock;
         String interval = order.env().getOrDefault(Batching.CHECKPOINT_VARIABLE, "");
         intervalS = interval.matches("\\d{1,15}") ? Long.parseLong(interval) : DEFAULT_INTERVAL_S;
-        savedS = nowS();
+        outputs = new OutputCheckpoint(link, job);
+        firstS = nowS();
+        savedS = firstS;
         nextS = savedS + Math.min(intervalS, DEFAULT_INTERVAL_S / 2);
     }
 
@@ -105,6 +122,7 @@ final class Checkpoints {
         long startS = nowS();
         List<String> failures = new ArrayList<>();
         boolean isBusy = false;
+        boolean isLasting = false;
         for (Map.Entry<String, ProcessBuilder> packer : packers.entrySet()) {
             OutputArchives archives = new OutputArchives(folder, job);
             try {
@@ -116,16 +134,52 @@ final class Checkpoints {
                     throw new InterruptedException("the job has ended: " + e.getMessage());
                 }
                 isBusy |= e instanceof OutputArchives.BusyException;
-                failures.add((packer.getKey().isEmpty() ? "" : "volume " + packer.getKey() + ": ") + e.getMessage());
+                isLasting |= !(e instanceof OutputArchives.BusyException
+                        || e instanceof RpcException rpc && rpc.isTransient());
+                failures.add(label(packer.getKey()) + e.getMessage());
             } finally {
                 archives.delete();
             }
         }
         savedS = failures.isEmpty() ? nowS() : savedS;
-        nextS = nowS() + Math.max(isBusy ? RETRY_S : intervalS, PAUSE_FACTOR * (nowS() - startS));
-        // A file that is being written is usual, unless it goes on.
-        boolean isLate = !failures.isEmpty() && (!isBusy || nowS() - savedS > 2 * intervalS);
-        report(isLate ? "no new checkpoint is saved: " + String.join("; ", failures) : storageNote);
+        nextS = nowS() + Math.max(isBusy ? RETRY_S : pauseS(), PAUSE_FACTOR * (nowS() - startS));
+        // A busy folder or a lost answer is usual, unless it goes on.
+        boolean isLate = isLasting || !failures.isEmpty() && nowS() - savedS > 2 * intervalS;
+        report(isLate ? FailureCause.CHECKPOINT_MARKER + ": " + String.join("; ", failures) : note());
+    }
+
+    private static String label(String volume) {
+        return volume.isEmpty() ? "" : "volume " + volume + ": ";
+    }
+
+    private long pauseS() {
+        boolean isNewlyHeld = held.values().stream()
+                .flatMap(files -> files.sinceS().values().stream())
+                .anyMatch(sinceS -> nowS() - sinceS < intervalS);
+        return isNewlyHeld ? Math.min(intervalS, Math.max(RETRY_S, intervalS / HELD_TRIES)) : intervalS;
+    }
+
+    /** Says what the checkpoints lack although nothing has failed. The marker makes the venue notify the owner. */
+    private String note() {
+        if (hasOutputs && fingerprints.isEmpty() && nowS() - firstS > MAX_UNSAVED_S) {
+            return FailureCause.CHECKPOINT_MARKER + ": its outputs have no files yet";
+        }
+        List<String> notes = new ArrayList<>();
+        for (Map.Entry<String, HeldBackFiles> target : held.entrySet()) {
+            HeldBackFiles files = target.getValue();
+            files.sinceS().entrySet().stream().min(Map.Entry.comparingByValue()).ifPresent(oldest -> {
+                String name = label(target.getKey()) + FileEntry.decode(oldest.getKey());
+                if (nowS() - oldest.getValue() > (files.hasOtherFiles() ? MAX_UNSAVED_S : 2 * intervalS)) {
+                    notes.addFirst(FailureCause.CHECKPOINT_MARKER + " of " + name + ", which is still being written");
+                } else {
+                    notes.add(name + " is being written, and is held back");
+                }
+            });
+        }
+        if (!storageNote.isEmpty()) {
+            notes.add(storageNote);
+        }
+        return String.join("; ", notes);
     }
 
     private void report(String note) {
@@ -139,24 +193,33 @@ final class Checkpoints {
     private void send(String volume, OutputArchives archives) throws IOException, InterruptedException {
         Path file = archives.file(OutputArchives.OUTPUTS);
         String note = archives.note();
-        String fingerprint = note.substring(note.lastIndexOf('\n') + 1);
+        Matcher result = RESULT.matcher(note.substring(note.lastIndexOf('\n') + 1));
         // An older agent has written the scripts of a job that was running when this one started.
-        if (Files.notExists(file) || !fingerprint.matches("[0-9a-f]{32}")) {
+        if (Files.notExists(file) || !result.matches()) {
             return;
+        }
+        HeldBackFiles files = held.computeIfAbsent(volume, _ -> new HeldBackFiles());
+        if (result.group(2) == null) {
+            files.clear();
+        } else {
+            files.extract(file, nowS());
+            if (!files.hasOtherFiles()) {
+                fingerprints.put(volume, result.group(1));
+                return;
+            }
         }
         try (InputStream tar = Files.newInputStream(file)) {
             if (volume.isEmpty() && !targets.isAtVenue()) {
                 sendToS3(file, tar);
             } else if (volume.isEmpty()) {
                 requireRoom(Files.size(file));
-                link.saveCheckpoint(job, Optional.of(link.archives(job, true).upload(tar)), Optional.empty());
+                outputs.save(tar, files);
             } else {
-                requireRoom(Files.size(file));
-                link.moveVolume(
-                        job, volume, Optional.of(link.volumeUpload(job, volume).upload(tar)));
+                new VolumeTransfer(link, folder.getParent(), job, volume)
+                        .save(reader -> archives.read(OutputArchives.OUTPUTS, Map.of(), reader), files);
             }
         }
-        fingerprints.put(volume, fingerprint);
+        fingerprints.put(volume, result.group(1));
     }
 
     /** The final outputs are uploaded before the checkpoint is deleted, so both must fit. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.grid.client.RpcException;
+import org.calx.grid.client.internal.versions.FormatException;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.provider.engine.InvalidJobException;
@@ -18,7 +19,7 @@ import org.calx.provider.storage.StorageRules;
 import org.calx.support.internal.s3.S3Addressing;
 
 /** Fetches what a job reads before it starts: its folder, volumes, inputs and checkpoint. It goes on where an earlier try stopped. */
-record Inbox(Link link, StorageRules rules, JobOrder order, Syncing.Details details) {
+record Inbox(Link link, Path agentFolder, StorageRules rules, JobOrder order, Syncing.Details details) {
     /** @throws InvalidJobException if something can never be fetched */
     void fill(Path inbox) throws InterruptedException {
         JobKey key = JobKey.of(order);
@@ -37,12 +38,14 @@ record Inbox(Link link, StorageRules rules, JobOrder order, Syncing.Details deta
                             .toList());
             for (Syncing.Mount mount : details.volumes()) {
                 if (mount.archive().isPresent()) {
-                    link.volume(key, mount.volume())
-                            .download(mount.archive().get(), inbox.resolve(Outputs.archiveOf(mount.volume())));
+                    new VolumeTransfer(link, agentFolder, key, mount.volume())
+                            .fetch(mount.archive().get(), inbox.resolve(Outputs.archiveOf(mount.volume())));
                 }
             }
         } catch (IOException e) {
             throw new InvalidJobException("its folder does not fit the lease's disk: " + e.getMessage());
+        } catch (FormatException e) {
+            throw new InvalidJobException("cannot fetch its folder, volumes or checkpoint: " + e.getMessage());
         } catch (RpcException e) {
             throw e.isTransient()
                     ? e

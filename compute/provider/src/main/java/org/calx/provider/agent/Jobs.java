@@ -139,7 +139,7 @@ final class Jobs implements AutoCloseable {
         JobKey key = JobKey.of(order);
         boolean isDone = fetching.advance(key, () -> {
             Path inbox = engine.inbox(key);
-            return () -> new Inbox(link, rules, order, details).fill(inbox);
+            return () -> new Inbox(link, downloads.getParent(), rules, order, details).fill(inbox);
         });
         if (!isDone && !details.inputs().isEmpty()) {
             explain(key, "fetching its data");

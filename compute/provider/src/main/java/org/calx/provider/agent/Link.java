@@ -12,6 +12,7 @@ import org.calx.api.internal.env.Waits;
 import org.calx.grid.api.Running;
 import org.calx.grid.api.Tasks;
 import org.calx.grid.api.internal.Sizing;
+import org.calx.grid.api.internal.Versioning;
 import org.calx.grid.client.AgentClient;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
@@ -62,12 +63,11 @@ record Link(Rpc rpc, DataLink data, String secret, long clusterId, SigningKey ke
         Syncing.GetTicket request = new Syncing.GetTicket(secret, idOf(job), job.attempt(), outputs);
         DataLink.Session session = data.with(() -> rpc.call("public/grid.agent_get_ticket", request, Tasks.Ticket.class)
                 .ticket());
-        return outputs ? uploads(session) : new Archives(session, Link::pause, _ -> {});
+        return outputs ? uploads(session) : downloads(session);
     }
 
-    /** Uploads one of a job's volumes. */
-    Archives volumeUpload(JobKey job, String volume) {
-        return uploads(data.with(() -> moveVolume(job, volume, Optional.empty())));
+    static Archives downloads(DataLink.Session session) {
+        return new Archives(session, Link::pause, _ -> {});
     }
 
     static Archives uploads(DataLink.Session session) {
@@ -78,9 +78,19 @@ record Link(Rpc rpc, DataLink data, String secret, long clusterId, SigningKey ke
         Waits.parkNanos(RETRY_NS);
     }
 
-    /** For one transfer of a job's volume. */
-    Archives volume(JobKey job, String volume) {
-        return new Archives(data.with(() -> moveVolume(job, volume, Optional.empty())), Link::pause, _ -> {});
+    /** Returns the last save of a volume, or of the outputs; empty if the venue is of an earlier release. */
+    Optional<Versioning.LastSave> lastSave(JobKey job, Optional<String> volume) {
+        try {
+            return Optional.of(rpc.call(
+                    "public/grid.agent_get_last_save",
+                    new Versioning.GetLastSave(secret, idOf(job), job.attempt(), volume),
+                    Versioning.LastSave.class));
+        } catch (RpcException e) {
+            if (e.isUnknownMethod()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** @param archive its new contents, if they are uploaded @return a ticket for it */

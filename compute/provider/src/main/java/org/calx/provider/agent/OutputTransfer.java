@@ -3,6 +3,7 @@ package org.calx.provider.agent;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.internal.volumes.HeldBackFiles;
 import org.calx.provider.storage.S3;
 import org.calx.provider.storage.StorageRules;
 
@@ -31,6 +33,7 @@ final class OutputTransfer {
     private static final int PAUSE_FACTOR = 20;
 
     private final JobKey job;
+    private final Path agentFolder;
     private final OutputArchives archives;
     private final Outputs.Targets targets;
     private final Link link;
@@ -50,14 +53,10 @@ final class OutputTransfer {
     private volatile boolean isDone;
 
     OutputTransfer(
-            JobKey job,
-            OutputArchives archives,
-            Outputs.Targets targets,
-            Link link,
-            StorageRules rules,
-            InstantSource clock) {
+            JobKey job, Path agentFolder, Outputs.Targets targets, Link link, StorageRules rules, InstantSource clock) {
         this.job = job;
-        this.archives = archives;
+        this.agentFolder = agentFolder;
+        archives = new OutputArchives(agentFolder.resolve(KeptOutputs.FOLDER), job);
         this.targets = targets;
         this.link = link;
         this.rules = rules;
@@ -145,8 +144,11 @@ final class OutputTransfer {
         for (Syncing.Mount mount : List.copyOf(unsentVolumes)) {
             String name = mount.volume();
             attempt("volume " + name + ": ", () -> {
-                archives.read(Outputs.archiveOf(name), packers, link.volumeUpload(job, name)::upload)
-                        .ifPresent(id -> link.moveVolume(job, name, Optional.of(id)));
+                String kind = Outputs.archiveOf(name);
+                if (!archives.isPacked() || Disk.exists(archives.file(kind))) {
+                    new VolumeTransfer(link, agentFolder, job, name)
+                            .save(reader -> archives.read(kind, packers, reader), new HeldBackFiles());
+                }
                 unsentVolumes.remove(mount);
             });
         }

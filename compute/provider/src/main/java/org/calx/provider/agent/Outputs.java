@@ -1,6 +1,8 @@
 package org.calx.provider.agent;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.calx.grid.api.internal.Batching;
+import org.calx.grid.api.internal.Versioning;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.internal.Saving;
@@ -20,6 +23,7 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.internal.volumes.VolumeCache;
 import org.calx.provider.storage.S3Login;
 import org.calx.provider.storage.StorageRules;
 import org.calx.support.internal.s3.S3Addressing;
@@ -27,6 +31,11 @@ import org.calx.support.internal.s3.S3Addressing;
 /** Returns jobs' outputs and volumes. They are first packed into the agent's folder, so that a slow upload does not keep the machines from their next tenant. */
 final class Outputs implements AutoCloseable {
 
+    private static final Duration CACHE_CHECK_INTERVAL = Duration.ofHours(6);
+    /** Stands for the work on the cache, which belongs to no job. */
+    private static final JobKey CACHE_WORK = new JobKey(0, 0, 0);
+
+    private final Path agentFolder;
     private final Engine engine;
     private final Link link;
     private final Path folder;
@@ -37,9 +46,12 @@ final class Outputs implements AutoCloseable {
     private final Path checkpointFolder;
     private final Map<JobKey, Checkpoints> checkpoints = new HashMap<>();
     private final Map<JobKey, OutputTransfer> transfers = new HashMap<>();
+    private final Background tidying = new Background();
+    private Instant nextCacheCheck = Instant.MIN;
 
     /** @param agentFolder the agent's own */
     Outputs(Engine engine, Link link, Path agentFolder, InstantSource clock) {
+        this.agentFolder = agentFolder;
         this.clock = clock;
         this.engine = engine;
         this.link = link;
@@ -59,6 +71,7 @@ final class Outputs implements AutoCloseable {
         List<String> features = new ArrayList<>(ofEngine);
         if (ofEngine.contains(Syncing.VOLUMES)) {
             features.add(Batching.SHARED_VOLUMES);
+            features.add(Versioning.FEATURE);
         }
         if (ofEngine.contains(Syncing.DISKS) && engine.portableDisks().isPresent()) {
             features.add(Saving.FEATURE);
@@ -113,6 +126,22 @@ final class Outputs implements AutoCloseable {
                 }
             }
         }
+        tidyCache();
+    }
+
+    private void tidyCache() {
+        if (clock.instant().isAfter(nextCacheCheck)) {
+            nextCacheCheck = clock.instant().plus(CACHE_CHECK_INTERVAL);
+            if (!VolumeCache.ids(agentFolder).isEmpty()) {
+                tidying.forget(CACHE_WORK);
+                tidying.advance(
+                        CACHE_WORK,
+                        () -> () -> new Steps()
+                                .attempt(
+                                        "tidy the cache of volumes",
+                                        () -> VolumeTransfer.tidyCache(link, agentFolder)));
+            }
+        }
     }
 
     private Background.Step step(JobKey job, Checkpoints saver) {
@@ -163,7 +192,7 @@ final class Outputs implements AutoCloseable {
 
     private OutputTransfer transfer(JobKey job) {
         return transfers.computeIfAbsent(
-                job, _ -> new OutputTransfer(job, new OutputArchives(folder, job), targets(job), link, rules, clock));
+                job, _ -> new OutputTransfer(job, agentFolder, targets(job), link, rules, clock));
     }
 
     private void advance(JobKey job, Supplier<Background.Step> step) {
@@ -206,6 +235,7 @@ final class Outputs implements AutoCloseable {
 
     @Override
     public void close() {
+        tidying.close();
         saving.close();
         background.close();
     }

@@ -81,8 +81,9 @@ final class FolderScripts {
 
     /**
      * {@code checkpoint} writes its arguments as a tar archive while the job runs, and their fingerprint to standard error. It writes
-     * nothing if they have the fingerprint in {@code $known}, and exits with 75 if any file but a log is being written: shards of two
-     * steps make no checkpoint. Small files go first and are checked by themselves, since a counter may change while weights are read.
+     * nothing if they have the fingerprint in {@code $known}, and exits with 75 if they cannot be listed. A file other than
+     * a log is held back if it is being written, or changes while it is packed. The names of such files follow the archive. Small files go
+     * first and are checked by themselves, since a counter may change while weights are read.
      *
      * <p>The kernel refuses a read lease on a file that is open for writing. Without Perl, under gVisor, and on a network's file system, a file must
      * instead have rested for 30 seconds.
@@ -90,30 +91,52 @@ final class FolderScripts {
     static final String CHECKPOINT = """
             LOGS='.*\\.(log|out|err|jsonl|csv|tsv|wandb)|.*tfevents[^/]*'
             SMALL='-size -2049'
-            matching() { tests=$1; shift; find "$@" -regextype posix-extended -type f ! -regex "$LOGS" $tests; }
-            state() { size=$1; shift; matching "$size -printf %p:%s:%T@\\\\n" "$@" 2>/dev/null | sort | cksum; }
-            busy() { file=${1#/tmp/home/}; echo "${file#./} is being written" >&2; exit 75; }
-            checkpoint() {
-              fingerprint=$(find "$@" -printf '%p %s %T@\\n' 2>/dev/null | sort | sha256sum | cut -c1-32)
-              [ "$fingerprint" != "$known" ] || exit 0
-              large=$(state "! $SMALL" "$@") small=$(state "$SMALL" "$@")
+            list() {
+              tests=$1; shift
+              find "$@" -ignore_readdir_race -regextype posix-extended $tests -printf '%s %T@ %p\\0' | sort -zu
+            }
+            names() { cut -z -d' ' -f3-; }
+            busy() { echo "a folder cannot be read, or is changing" >&2; exit 75; }
+            at_rest() {
+              size=$1; shift
               if [ -z "$CALX_FILES_STAY_OPEN" ] && command -v perl >/dev/null && stat -f -c %T . | grep -qxE 'ext2/ext3|xfs|btrfs|tmpfs|zfs|overlayfs|f2fs'; then
-                file=$(matching "! $SMALL -mmin -0.05" "$@" | head -n 1)
-                [ -n "$file" ] || file=$(matching -print0 "$@" | perl -0 -ne '
-                  BEGIN { $SIG{IO} = "IGNORE" } chomp; open(F, "<", $_) or next;
-                  if (!fcntl(F, 1024, 0) && $! == 11) { print; exit } close F')
+                list "$DATA $size ( $SMALL -o ! -mmin -0.05 )" "$@" | perl -0 -ne '
+                  BEGIN { $SIG{IO} = "IGNORE" } /^\\S+ \\S+ (.*)\\0/s and open(F, "<", $1) or next;
+                  print if fcntl(F, 1024, 0) || $! != 11; close F'
               else
-                file=$(matching '-mmin -0.5' "$@" | head -n 1)
+                list "$DATA $size -readable ! -mmin -0.5" "$@"
               fi
-              [ -z "$file" ] || busy "$file"
-              find "$@" >/dev/null 2>&1 || busy "a folder cannot be listed, or a file"
-              exec 3>&1
-              failed=$({ { find "$@" -regextype posix-extended \\( ! -type f -o $SMALL ! -regex "$LOGS" \\) -print0 |
-                tar -b1 -cf - --hard-dereference --no-recursion --null -T - || [ $? = 1 ] || echo yes >&4; } | head -c -1024 >&3; } 4>&1)
-              [ -z "$failed" ] && [ "$small" = "$(state "$SMALL" "$@")" ] || busy "a file"
-              find "$@" -regextype posix-extended -type f \\( ! $SMALL -o -regex "$LOGS" \\) -print0 |
-                tar -cf - --hard-dereference --warning=no-file-changed --null -T - || [ $? = 1 ] || busy "a file"
-              [ "$large" = "$(state "! $SMALL" "$@")" ] || busy "a file"
+            }
+            pack() {
+              cat "$@" | names | sort -zu | tar -b1 -cf - --hard-dereference --no-recursion --null -T - 2>/dev/null
+              echo $? >"$tmp/status"
+            }
+            verify() {
+              packed=$1; shift
+              list "$DATA" "$@" | comm -z -23 "$packed" - | names >"$tmp/changed"
+              cat "$tmp/changed" >>"$tmp/held"
+              # tar exits with 1 if a file has changed, and with 2 if one has vanished.
+              case $(cat "$tmp/status") in 0 | 1) ;; 2) [ -s "$tmp/changed" ] || busy ;; *) busy ;; esac
+            }
+            checkpoint() {
+              set -f
+              export LC_ALL=C
+              tmp=$(mktemp -d) || exit 74
+              trap 'rm -rf "$tmp"' EXIT
+              DATA="-type f ! -regex $LOGS"
+              find "$@" -ignore_readdir_race >/dev/null 2>&1 || busy
+              list "$DATA" "$@" | names >"$tmp/all" && list "! ( $DATA )" "$@" >"$tmp/others" &&
+                at_rest "! $SMALL" "$@" >"$tmp/large" && at_rest "$SMALL" "$@" >"$tmp/small" &&
+                cat "$tmp/small" "$tmp/large" | names | sort -z >"$tmp/resting" &&
+                sort -z "$tmp/all" | comm -z -23 - "$tmp/resting" >"$tmp/held" || exit 74
+              fingerprint=$(cat "$tmp/others" "$tmp/small" "$tmp/large" "$tmp/held" | sha256sum | cut -c1-32)
+              [ "$fingerprint" != "$known" ] || exit 0
+              pack "$tmp/small" | head -c -1024
+              verify "$tmp/small" "$@"
+              pack "$tmp/large" "$tmp/others"
+              verify "$tmp/large" "$@"
+              sed -z 's,^/tmp/home/,,' "$tmp/held"
+              [ ! -s "$tmp/held" ] || fingerprint="$fingerprint held"
               echo "$fingerprint" >&2
               exit 0
             }

@@ -156,7 +156,10 @@ final class Scripts {
             $links
             EOF
             [ $unresolved -le 3 ] || echo "So do $((unresolved - 3)) more links." >&2
-            [ $# = 0 ] || [ -z "$running" ] || checkpoint "$@"
+            if [ $# != 0 ] && [ -n "$running" ]; then
+              [ -z "$(find "$@" ! -type d -print -quit 2>&1)" ] || checkpoint "$@"
+              exit 0
+            fi
             [ $# = 0 ] || exec tar -cf - --hard-dereference "$@"
             """;
 

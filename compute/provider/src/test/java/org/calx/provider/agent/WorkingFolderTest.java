@@ -22,9 +22,12 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobPage;
 import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Tasks.VolumeName;
 import org.calx.grid.api.Tasks.VolumeView;
+import org.calx.grid.api.internal.Versioning;
 import org.calx.grid.cli.JobCommands;
 import org.calx.grid.cli.Terminal;
+import org.calx.grid.cli.internal.VolumeCommands;
 import org.calx.model.ApiKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.storage.StorageRules;
@@ -189,6 +192,63 @@ class WorkingFolderTest extends AgentTestBase {
         assertThat(fetch(job).resolve("out/model")).hasContent("whole");
         assertThat(engine.runs()).extracting(Run::state).contains(Run.State.RUNNING);
         cancel(job);
+    }
+
+    @Test
+    void anOpenFileHoldsBackOnlyItself() throws IOException {
+        JobView job = start("""
+                volumes: {v: notes}
+                command: |
+                  mkdir out; head -c 5M /dev/zero | tee out/model > v/model; touch -d '1 hour ago' out/* v/*
+                  exec 3> out/log.txt 4> v/log.txt; echo ready
+                  until [ -e go ]; do sleep 0.05; done
+                  exec 5> out/model 6> v/model; echo 2 | tee out/epoch > v/epoch; touch -d '1 hour ago' */epoch
+                  echo writing; sleep 600
+                outputs: [out]
+                """, true);
+        awaitLine(job, "ready");
+        passUntil(() -> latestVersion() == 1);
+        Files.createFile(onLease().resolve("go"));
+        awaitLine(job, "writing");
+        passUntil(() -> latestVersion() == 2);
+
+        Path results = fetch(job);
+        Terminal terminal =
+                new Terminal(new PrintStream(out), new PrintStream(err), InputStream.nullInputStream(), false, true);
+        new VolumeCommands(as(Caller.account(BUYER, "key")), this::exchange, () -> {}, terminal, "notes")
+                .get("", Optional.empty(), results.resolve("v"));
+        for (String place : List.of("out", "v")) {
+            assertThat(results.resolve(place + "/model")).hasSize(5 << 20);
+            assertThat(results.resolve(place + "/epoch")).hasContent("2");
+            assertThat(results.resolve(place + "/log.txt")).doesNotExist();
+        }
+        assertThat(checkpointNotices()).isZero();
+        cancel(job);
+    }
+
+    @Test
+    void theOwnerIsNotifiedWhenNothingIsSaved() throws IOException {
+        JobView job = start("command: exec 3> model; echo ready; sleep 600\noutputs: [model]", true);
+        awaitLine(job, "ready");
+
+        passUntil(() -> checkpointNotices() == 1);
+
+        assertThat(view(job).message().orElseThrow()).contains("no new checkpoint is saved of model");
+        cancel(job);
+    }
+
+    private long latestVersion() {
+        return buyer.call("get_volume", new VolumeName("notes"), Versioning.VolumeDetails.class).versions().stream()
+                .mapToLong(Versioning.VolumeVersion::version)
+                .max()
+                .orElse(0);
+    }
+
+    private long checkpointNotices() {
+        synchronized (serviceLock) {
+            return runtime.transact(
+                    sql -> sql.number("SELECT COUNT(*) FROM calx_notice WHERE name LIKE '%checkpoint_missing'"));
+        }
     }
 
     @Test

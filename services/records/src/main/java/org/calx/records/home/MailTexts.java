@@ -173,6 +173,11 @@ final class MailTexts {
                         "compute/leases",
                         "Job {id} may miss its deadline\nIt goes on within its quoted total. Cancel it if a late result is of no use.",
                         "作业 {id} 可能无法在截止时间前完成\n作业会在报价总额内继续运行。如果逾期的结果已无用处，请取消作业。");
+            case "checkpoint_missing" ->
+                new Text(
+                        "compute/leases",
+                        "Job {id} has work that is not being saved\nIt would be lost if the machine failed. The job's message shows the cause.",
+                        "作业 {id} 有未保存的进度\n如果机器发生故障，这些进度将会丢失。作业的消息中说明了原因。");
             case "outputs_delayed" ->
                 new Text(
                         "compute/leases",

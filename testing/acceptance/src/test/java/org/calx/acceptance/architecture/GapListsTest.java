@@ -38,7 +38,7 @@ class GapListsTest {
             Account.volumesDueS Auction.closesS Book.usable_s Conversion.dueByS DiskState.copyDueS Facility.auctionEndsS
             Facility.cureByS FirmContract.callDueS FirmContract.cureDueS FirmContract.paymentDueS IdentityProvider.usable_ms
             Lease.disputeDueS Lease.payableAtS PortfolioAuction.endsNs Receivable.overdueS SupervisionProvider.due_ns Tender.expiresS
-            UnitLoan.callDueS UnitLoan.recallDueS
+            UnitLoan.callDueS UnitLoan.recallDueS VolumeHistory.uploadUntilS
             """;
 
     /** Credentials, offers, and times that a party or a chain has fixed. */

@@ -33,6 +33,7 @@ class PythonSdkTest {
                 "calx_exchange-" + Launcher.version() + "-py3-none-any.whl");
         for (String file : List.of(
                 "test_unpack.py",
+                "test_volumes.py",
                 "test_bill.py",
                 "test_jobs.py",
                 "test_disks.py",

@@ -17,7 +17,12 @@ public enum FailureCause {
     /** The registry does not have the image. */
     IMAGE_MISSING("(?s)^" + FailureCause.PULL_MARKER + ".*(manifest unknown|not found)"),
     /** Something that the job wrote will never arrive. All markers but the first are those of older agents. */
-    OUTPUTS_LOST(Syncing.LOST + "|the venue did not take|the provider has room for");
+    OUTPUTS_LOST(Syncing.LOST + "|the venue did not take|the provider has room for"),
+    /** Files of a running job are not being saved. */
+    NO_CHECKPOINT("^" + FailureCause.CHECKPOINT_MARKER);
+
+    /** Begins the note for {@link #NO_CHECKPOINT}. */
+    public static final String CHECKPOINT_MARKER = "no new checkpoint is saved";
 
     /** The whole message for {@link #NODE_LOST}. */
     public static final String NODE_LOST_MARKER = "its node failed";

@@ -82,6 +82,7 @@ public record Departure(
         if (customers.accounts().get(accountId) != null) {
             transactions.changed(customers.account(accountId)).volumes.clear();
             customers.account(accountId).volumeFirstJobs.clear();
+            customers.account(accountId).volumeHistories.clear();
             customers.account(accountId).savedFolders.clear();
             customers.account(accountId).tokenRotations.clear();
             customers.account(accountId).secrets.clear();

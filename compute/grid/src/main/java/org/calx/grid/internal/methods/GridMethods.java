@@ -15,6 +15,7 @@ import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.CardJournal;
 import org.calx.grid.internal.views.ContractViews;
 import org.calx.grid.job.StoredFiles;
+import org.calx.grid.job.Volumes;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
@@ -56,6 +57,7 @@ public final class GridMethods {
         new InstanceMethods(service, methods).declare();
         new RenewalMethods(service, methods).declare();
         new DeliveryMethods(service, methods).declare();
+        new VolumeMethods(new Volumes(grid, service.jobFiles.files()).desk(), service.registry, methods).declare();
         new TransferMethods(service, methods).declare();
         new SellerMethods(service, methods).declare();
         new ProviderMethods(grid, grid.policy, grid.providers, service.matcher, methods, service::pricesFor).declare();
@@ -103,6 +105,8 @@ public final class GridMethods {
                         "delete_disk_copy",
                         "delete_saved_folder",
                         "delete_volume",
+                        "open_volume",
+                        "set_volume",
                         "cancel_job",
                         "set_sharing",
                         "rotate_endpoint_token",

@@ -69,6 +69,9 @@ public record OutageDeadlines(
     private void ofStorage() {
         for (Account account : accounts.open()) {
             account.volumesDueS = later(account, account.volumesDueS);
+            account.volumeHistories
+                    .values()
+                    .forEach(volume -> volume.uploadUntilS = later(account, volume.uploadUntilS));
         }
         for (Instance instance : instances.open()) {
             instance.storage.copyDueS = later(instance, instance.storage.copyDueS);

@@ -1,6 +1,9 @@
 package org.calx.grid.internal.state;
 
+import java.util.List;
 import java.util.Optional;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 
@@ -43,4 +46,7 @@ public interface DiskFiles {
 
     /** Gives an instance's volumes to its numbered job. */
     void mountVolumes(Instance instance, Job job);
+
+    /** Returns a job's volumes for its agent, or empty while they are being prepared. It needs no transaction. */
+    Optional<List<Syncing.Mount>> mountsFor(Cluster cluster, Job job);
 }

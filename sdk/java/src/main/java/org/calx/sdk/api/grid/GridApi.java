@@ -616,7 +616,7 @@ public final class GridApi {
         return Request.of("private/grid.get_renewal_allowance", RenewalAllowance.class);
     }
 
-    /** Returns what the account's open leases have cost so far, billed or not. */
+    /** Returns what the account's open leases have cost so far, and how long money and budgets last. */
     public static Request<Costs> getCosts() {
         return Request.of("private/grid.get_costs", Costs.class);
     }
@@ -681,6 +681,45 @@ public final class GridApi {
     /** Lists the leases whose dispute waits for an operator. */
     public static Request<List<LeaseView>> getContestedLeases() {
         return Request.of("private/grid.get_contested_leases", new TypeReference<List<LeaseView>>() {});
+    }
+
+    /** Returns a volume's versions and settings. */
+    public static Request<VolumeDetails> getVolume(String name) {
+        return Request.of("private/grid.get_volume", VolumeDetails.class).with("name", name);
+    }
+
+    /** Returns a version of a volume, with a ticket to read it or to upload the next. Optional: version. */
+    public static Request<OpenedVolume> openVolume(String name, String use) {
+        return Request.of("private/grid.open_volume", OpenedVolume.class)
+                .with("name", name)
+                .with("use", use);
+    }
+
+    /** Makes an uploaded archive a volume's latest version, unless a job is writing the volume. Optional: archive. */
+    public static Request<VolumeDetails> saveVolume(String name, long baseVersion) {
+        return Request.of("private/grid.save_volume", VolumeDetails.class)
+                .with("name", name)
+                .with("base_version", baseVersion);
+    }
+
+    /** Sets how many versions a volume keeps, and whether colleagues may change it. Optional: keep, shared. */
+    public static Request<VolumeDetails> setVolume(String name) {
+        return Request.of("private/grid.set_volume", VolumeDetails.class).with("name", name);
+    }
+
+    /** Returns the archive on which a job's next save may build. Optional: volume. */
+    public static Request<LastSave> agentGetLastSave(String secret, long jobId, long attempt) {
+        return Request.of("public/grid.agent_get_last_save", LastSave.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("attempt", attempt);
+    }
+
+    /** Returns the cached volumes that an agent must delete. */
+    public static Request<DeletedVolumes> agentGetDeletedVolumes(String secret, List<String> cacheIds) {
+        return Request.of("public/grid.agent_get_deleted_volumes", DeletedVolumes.class)
+                .with("secret", secret)
+                .with("cache_ids", cacheIds);
     }
 
     /** Gives the use of a lease to another account. */
@@ -911,6 +950,13 @@ public final class GridApi {
         return Request.of("private/grid.cancel_maintenance", ClusterOffer.class)
                 .with("cluster_id", clusterId)
                 .with("maintenance_id", maintenanceId);
+    }
+
+    /** States the condition of each GPU of registered nodes, and whether CUDA has started on them. */
+    public static Request<Outcome> agentReportGpus(String secret, List<NodeGpus> nodes) {
+        return Request.of("public/grid.agent_report_gpus", Outcome.class)
+                .with("secret", secret)
+                .with("nodes", nodes);
     }
 
     /** Returns whether a cluster and its nodes are for rent, and if not, why. */

@@ -51,7 +51,7 @@ final class Execution {
         checkpoint = lines(inbox.resolve("checkpoint.tar"));
         for (String mount : lines(inbox.resolve("volumes"))) {
             String name = mount.split(" ")[0];
-            foundInVolumes.put(name, lines(inbox.resolve("volume-" + name + ".tar")));
+            foundInVolumes.put(name, VolumeUsers.lines(inbox.resolve("volume-" + name + ".tar")));
         }
         dueS = startS + program.workS() - progressS(checkpoint);
         if (program.equals(Program.OTHER)) {
@@ -132,7 +132,8 @@ final class Execution {
     Process pack(List<String> command, long nowS) {
         boolean isCheckpoint = command.stream().anyMatch(word -> word.startsWith(RUNNING));
         String last = command.getLast();
-        String archive = String.join("\n", foundInVolumes.containsKey(last) ? volume(last) : outputs(nowS));
+        String archive =
+                foundInVolumes.containsKey(last) ? VolumeUsers.tar(volume(last)) : String.join("\n", outputs(nowS));
         String fingerprint = Digests.hex(archive).substring(0, FINGERPRINT_CHARS);
         return new EndedProcess(
                 command.contains(RUNNING + fingerprint) ? "" : archive, isCheckpoint ? fingerprint : "");

@@ -34,9 +34,15 @@ final class FileWatch implements Check {
     /** Lines that a job's owner knows to be saved since a time. */
     private record Saved(Workload job, List<String> lines, long seenS) {}
 
+    /** A line that a job or an upload, which began at one time, is known to have saved in a volume since another. */
+    private record Written(Customer owner, String volume, String line, long beganS, long seenS) {}
+
     private final Scene scene;
     private final List<Saved> results = new ArrayList<>();
-    private final List<Saved> volumes = new ArrayList<>();
+    private final List<Written> volumes = new ArrayList<>();
+    /** When each job that only reads a volume was submitted. It may keep the version of that time. */
+    private final Map<Program, Long> readersS = new HashMap<>();
+
     private final Map<Program, Saved> checkpoints = new HashMap<>();
     private final Set<Execution> judged = new HashSet<>();
 
@@ -57,9 +63,18 @@ final class FileWatch implements Check {
             results.add(new Saved(job, last.outputs(scene.nowS()), scene.nowS()));
             verify(results.getLast());
             if (job.volume() != null && hasSucceeded) {
-                volumes.add(new Saved(job, List.of(job.program().mark()), scene.nowS()));
+                volumes.add(
+                        new Written(job.owner(), job.volume(), job.program().mark(), job.submittedS(), scene.nowS()));
             }
         }
+    }
+
+    void onUploaded(Customer owner, String line, long beganS) {
+        volumes.add(new Written(owner, JobUsers.VOLUME, line, beganS, scene.nowS()));
+    }
+
+    void onReader(Program program) {
+        readersS.put(program, scene.nowS());
     }
 
     private boolean isDeleted(Workload job) {
@@ -92,7 +107,8 @@ final class FileWatch implements Check {
     public void onIncident(Incident incident) {
         if (History.isLoss(incident)) {
             judgeStarts();
-            Stream.of(results, volumes, checkpoints.values())
+            volumes.removeIf(saved -> saved.seenS >= incident.lostSince().getEpochSecond());
+            Stream.of(results, checkpoints.values())
                     .forEach(all -> all.removeIf(
                             saved -> saved.seenS >= incident.lostSince().getEpochSecond()));
         }
@@ -150,17 +166,20 @@ final class FileWatch implements Check {
             }
             run.foundInVolumes.forEach((name, found) -> {
                 requireOwn("the volume of " + run.key.name(), owner, found);
+                long takenS = readersS.getOrDefault(run.program, run.startS);
                 volumes.stream()
-                        .filter(saved -> saved.job.owner().name().equals(owner)
-                                && saved.job.volume().equals(name))
-                        .filter(saved -> saved.seenS < run.startS && !found.containsAll(saved.lines))
+                        .filter(saved -> saved.owner.name().equals(owner) && saved.volume.equals(name))
+                        .filter(saved -> saved.seenS < takenS && !found.contains(saved.line))
                         .filter(saved -> scene.history
-                                .callsOf(saved.job.owner(), "delete_volume")
-                                .noneMatch(call -> call.time().getEpochSecond() >= saved.job.submittedS()))
-                        .forEach(saved -> lose(
+                                .callsOf(saved.owner, "delete_volume")
+                                .noneMatch(call -> call.time().getEpochSecond() >= saved.beganS))
+                        .forEach(saved -> scene.violate(
+                                Promise.DATA_STAYS,
                                 "volume-lost",
-                                saved,
-                                "wrote into the volume %s, which now has only %s".formatted(name, found)));
+                                "the file " + saved.line,
+                                "was saved in the volume %s, where %s finds only %s"
+                                        .formatted(name, run.key.name(), found),
+                                scene.history.circumstances(saved.beganS, scene.nowS())));
             });
         }
     }

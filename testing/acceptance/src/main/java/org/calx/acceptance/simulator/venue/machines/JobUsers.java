@@ -24,8 +24,9 @@ import tools.jackson.databind.JsonNode;
 
 /** Customers who run jobs, tidy up after them, and mistype a job's number. */
 final class JobUsers {
+    static final String VOLUME = "data";
+
     private static final String JOB = "'job_id': %s";
-    private static final String VOLUME = "data";
 
     private JobUsers() {}
 
@@ -45,6 +46,7 @@ final class JobUsers {
                 actions.of("job-deadline", 0.15, JobUsers::runWithDeadline, "run_batch"),
                 actions.of("job-cancel", 0.1, JobUsers::cancel, "cancel_job"),
                 actions.of("job-tidy", 0.15, JobUsers::tidy, "delete_outputs", "delete_volume", "delete_uploads"),
+                actions.of("volume-put", 0.15, VolumeUsers::put, "open_volume", "save_volume", "set_volume"),
                 actions.of("job-mistype", 0.2, JobUsers::mistype, "cancel_job", "delete_outputs"));
     }
 
@@ -56,6 +58,17 @@ final class JobUsers {
 
     private static String results(String volume) {
         return "outputs: [out]" + (volume == null ? "" : "\\nvolumes: {%s: %s}".formatted(volume, volume));
+    }
+
+    /** The line with which a job reads its owner's volume, if there is one. */
+    private static String readVolume(Scene scene, Turn turn, Program program) {
+        if (turn.read(GRID + "get_volumes", "")
+                .valueStream()
+                .noneMatch(each -> VOLUME.equals(each.get("name").asString()))) {
+            return "";
+        }
+        scene.files.onReader(program);
+        return "volumes: {%s: {name: %s, read_only: true}}".formatted(VOLUME, VOLUME);
     }
 
     /** A program that ends in the middle of an hour, well away from any lease's end. */
@@ -76,6 +89,7 @@ final class JobUsers {
                 "resources: {model: %s, gpus: %s, hours: %s, tier: %s}"
                         .formatted(Draws.model(scene.world), gpus, hours, tier),
                 results(volume),
+                volume == null ? readVolume(scene, turn, program) : "",
                 archive.isEmpty() ? "" : "folder: .");
         JsonNode plan = turn.call(GRID + "plan_job", file);
         JsonNode quote = plan.get("quote");

@@ -1,0 +1,80 @@
+package org.calx.grid.client.internal.versions;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.calx.grid.protocol.Pieces.Piece;
+
+/**
+ * The files of one saved state. Its index lists a marker, the pieces of its {@link Manifest}, the marker again, and the
+ * pieces with the contents. An index without the marker is that of a plain tar archive.
+ *
+ * @param entries by path
+ */
+public record Version(Map<String, FileEntry> entries) {
+    /** A version without files. */
+    public static final Version EMPTY = new Version(Map.of());
+
+    static final String MARKER_TEXT = "calx volume 1\n";
+
+    private static final Piece MARKER = Piece.of(MARKER_TEXT.getBytes(UTF_8));
+
+    /** Returns whether an index is that of a version that is stored by file. */
+    public static boolean isByFile(List<Piece> index) {
+        return !index.isEmpty() && index.getFirst().equals(MARKER);
+    }
+
+    /** Reads the list of files. Of a plain tar archive, this fetches all but the contents of large files. */
+    public static Version read(String archive, PieceReader reader) throws IOException {
+        List<Piece> index = reader.index(archive);
+        if (!isByFile(index)) {
+            return scan(new JoinedPieces(index, reader));
+        }
+        int manifestEnd = 1 + index.subList(1, index.size()).indexOf(MARKER);
+        FormatException.require(manifestEnd > 1, "the version has no manifest");
+        return new Version(Manifest.parse(
+                new JoinedPieces(index.subList(1, manifestEnd), reader), index.subList(manifestEnd + 1, index.size())));
+    }
+
+    private static Version scan(JoinedPieces tar) throws IOException {
+        Map<String, FileEntry> entries = new TreeMap<>();
+        Manifest.Size size = new Manifest.Size();
+        TarReader headers = new TarReader(tar);
+        for (FileEntry entry = headers.next(); entry != null; entry = headers.next()) {
+            size.add(entry);
+            entries.put(
+                    entry.path(),
+                    entry.withChunks(tar.chunks(headers.contentBytes())).resolve(entries));
+        }
+        return new Version(entries);
+    }
+
+    /** Returns the regular files in the order of their pieces, so that a reader seldom needs a piece twice. */
+    public List<FileEntry> filesByPiece() {
+        return entries.values().stream()
+                .filter(entry -> entry.type() == FileEntry.FILE)
+                .sorted(Comparator.comparing((FileEntry file) -> file.chunks().isEmpty()
+                                ? ""
+                                : file.chunks().getFirst().piece().sha256())
+                        .thenComparingInt(file -> file.chunks().size()))
+                .toList();
+    }
+
+    /** Returns the entries that a newer state lacks, except where a file or link has replaced their folder. */
+    public List<FileEntry> missingFrom(Map<String, FileEntry> newer) {
+        return entries.values().stream()
+                .filter(entry -> !newer.containsKey(entry.path()) && hasFolder(entry.path(), newer))
+                .toList();
+    }
+
+    private static boolean hasFolder(String path, Map<String, FileEntry> newer) {
+        return Stream.iterate(FileEntry.parentOf(path), parent -> !parent.isEmpty(), FileEntry::parentOf)
+                .map(newer::get)
+                .allMatch(parent -> parent == null || parent.type() == FileEntry.FOLDER);
+    }
+}

@@ -1,0 +1,164 @@
+package org.calx.grid.job;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.calx.grid.api.GridErrors;
+import org.calx.grid.api.internal.Versioning.DeletedVolumes;
+import org.calx.grid.api.internal.Versioning.GetLastSave;
+import org.calx.grid.api.internal.Versioning.LastSave;
+import org.calx.grid.api.internal.Versioning.OpenVolume;
+import org.calx.grid.api.internal.Versioning.OpenedVolume;
+import org.calx.grid.api.internal.Versioning.SaveVolume;
+import org.calx.grid.api.internal.Versioning.SetVolume;
+import org.calx.grid.api.internal.Versioning.VolumeDetails;
+import org.calx.grid.api.internal.Versioning.VolumeUse;
+import org.calx.grid.api.internal.Versioning.VolumeVersion;
+import org.calx.grid.internal.state.VolumeHistory;
+import org.calx.grid.internal.storage.VolumeDesk;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Actor;
+import org.calx.grid.state.Cluster;
+import org.calx.grid.state.Document;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Ownership;
+import org.calx.grid.state.Volume;
+import org.calx.service.method.ApiException;
+
+/** Checks and answers the requests about volumes' versions. */
+record VolumeRequests(Volumes volumes, VolumeVersions versions, JobFiles jobFiles, Ownership ownership, Actor actor)
+        implements VolumeDesk {
+    /** How many versions a volume keeps that an upload has created. */
+    private static final int UPLOADED_KEEP = 10;
+    /** Longer than a ticket, whose renewal extends it. */
+    private static final long DOWNLOAD_S = Duration.ofHours(2).toSeconds();
+
+    private static final long UPLOAD_S = Duration.ofDays(2).toSeconds();
+
+    @Override
+    public VolumeDetails details(int accountId, String name) {
+        volumes.require(accountId, name);
+        VolumeHistory history = versions.read(accountId, name);
+        return new VolumeDetails(
+                name, history.keep, volumes.owner(accountId, name).isShared, List.copyOf(history.versions));
+    }
+
+    @Override
+    public OpenedVolume open(int accountId, String keyId, OpenVolume request) {
+        String name = request.name();
+        boolean isPut = request.use() == VolumeUse.PUT;
+        if (isPut) {
+            beginUpload(accountId, name);
+        }
+        volumes.require(accountId, name);
+        VolumeHistory history = versions.read(accountId, name);
+        long number = request.version().orElse(history.lastNumber);
+        Optional<String> archive = history.find(number).map(VolumeVersion::archive);
+        if (archive.isEmpty() && request.version().isPresent()) {
+            throw GridErrors.NOT_FOUND.because("the volume " + name + " has no version " + number);
+        }
+        if (request.use() == VolumeUse.GET) {
+            VolumeHistory.Download download =
+                    new VolumeHistory.Download(number, versions.clock().nowS() + DOWNLOAD_S);
+            versions.edit(accountId, name).downloads.put(actor.userOf(accountId), download);
+        }
+        return new OpenedVolume(
+                volumes.files().ticket(accountId, FileStore.VOLUME + name, isPut, keyId), number, archive);
+    }
+
+    private void beginUpload(int accountId, String name) {
+        if (!versions.customers().isActive(accountId)) {
+            throw GridErrors.WRONG_STATE.because("the account is not active");
+        }
+        if (!name.matches(Volumes.NAME)) {
+            throw ApiException.invalid("name", "must be small letters, digits and hyphens");
+        }
+        volumes.requireUsable(accountId, List.of(name), List.of());
+        Account account = versions.customers().account(accountId);
+        if (account.volumes.containsKey(name)) {
+            requireFree(accountId, name);
+        } else {
+            versions.transactions().changed(account).volumes.put(name, new Volume(null, 0, 0));
+            VolumeHistory history = versions.edit(accountId, name);
+            history.ownerId = actor.userOf(accountId);
+            history.keep = UPLOADED_KEEP;
+        }
+        versions.edit(accountId, name).uploadUntilS = versions.clock().nowS() + UPLOAD_S;
+    }
+
+    /** The next save of a job that writes the volume would undo an upload. */
+    private void requireFree(int accountId, String name) {
+        volumes.requireWritable(accountId, name);
+        new VolumeClaims(volumes, accountId)
+                .obstacle(0, List.of(name), Set.of())
+                .ifPresent(reason -> {
+                    throw GridErrors.WRONG_STATE.because(reason);
+                });
+    }
+
+    @Override
+    public VolumeDetails save(int accountId, SaveVolume request) {
+        String name = request.name();
+        Volume volume = volumes.require(accountId, name);
+        requireFree(accountId, name);
+        request.archive().filter(archive -> !archive.equals(volume.archive())).ifPresent(archive -> {
+            if (request.baseVersion() != versions.read(accountId, name).lastNumber) {
+                throw GridErrors.WRONG_STATE.because(
+                        "the volume " + name + " has changed meanwhile; repeat the upload");
+            }
+            versions.add(accountId, name, volumes.uploaded(accountId, name, archive, 0));
+        });
+        versions.tidy(accountId, name, volumes.files());
+        return details(accountId, name);
+    }
+
+    @Override
+    public VolumeDetails set(int accountId, SetVolume request) {
+        String name = request.name();
+        volumes.require(accountId, name);
+        Document owner = ownership.requireDeletion(volumes.owner(accountId, name));
+        int userId = actor.userOf(accountId);
+        if (request.shared().isPresent() && userId != 0 && userId != owner.ownerId && !actor.isAdmin()) {
+            throw GridErrors.NOT_AUTHORISED.because("only a volume's owner or an admin can change its sharing");
+        }
+        VolumeHistory history = versions.edit(accountId, name);
+        request.shared().ifPresent(isShared -> {
+            history.ownerId = owner.ownerId;
+            history.isShared = isShared;
+        });
+        request.keep().ifPresent(count -> volumes.keep(accountId, name, count));
+        return details(accountId, name);
+    }
+
+    @Override
+    public LastSave lastSave(Cluster cluster, GetLastSave request) {
+        Job job = jobFiles.latest(cluster, request.jobId(), request.attempt());
+        if (request.volume().isEmpty()) {
+            return new LastSave(whole(job, FileStore.outputsOf(job.id), job.outputsArchive), Optional.empty());
+        }
+        String name = request.volume().get();
+        boolean isReader = job.isOpen() && job.readOnlyVolumes.contains(name);
+        String archive = isReader ? null : volumes.writtenBy(job, name).archive();
+        return new LastSave(
+                whole(job, FileStore.VOLUME + name, archive),
+                Optional.ofNullable(versions.read(job.accountId, name).cacheId));
+    }
+
+    private Optional<String> whole(Job job, String space, String archive) {
+        return Optional.ofNullable(archive).filter(id -> volumes.files()
+                .archives
+                .namesIfWhole(new PieceStorage.Space(job.accountId, space), List.of(id))
+                .isPresent());
+    }
+
+    @Override
+    public DeletedVolumes deleted(List<String> cacheIds) {
+        Set<String> unknown = new TreeSet<>(cacheIds);
+        for (Account account : versions.customers().accounts().open()) {
+            account.volumeHistories.values().forEach(history -> unknown.remove(history.cacheId));
+        }
+        return new DeletedVolumes(List.copyOf(unknown));
+    }
+}

@@ -1,0 +1,80 @@
+package org.calx.grid.job;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.calx.grid.api.internal.Versioning;
+import org.calx.grid.internal.state.Customers;
+import org.calx.grid.internal.state.GridClock;
+import org.calx.grid.internal.state.Transactions;
+import org.calx.grid.internal.state.VolumeHistory;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.Job;
+import org.calx.grid.state.Table;
+import org.calx.grid.state.Volume;
+import org.calx.service.Secrets;
+
+/** Adds and drops volumes' versions. A version goes only after a newer one is whole, and never to make room. */
+record VolumeVersions(Transactions transactions, GridClock clock, Customers customers, Table<Job> jobs) {
+    private static final int CACHE_ID_BYTES = 16;
+
+    /** Returns an existing volume's history, for reading. A volume of an earlier release has its contents as version 1. */
+    VolumeHistory read(int accountId, String name) {
+        Account account = customers.account(accountId);
+        VolumeHistory history = account.volumeHistories.get(name);
+        if (history == null) {
+            history = new VolumeHistory();
+            Volume volume = account.volumes.get(name);
+            if (volume.archive() != null) {
+                history.add(volume.archive(), volume.bytes(), 0, 0);
+            }
+        }
+        return history;
+    }
+
+    /** Returns an existing volume's history, for changing. */
+    VolumeHistory edit(int accountId, String name) {
+        VolumeHistory history = read(accountId, name);
+        transactions.changed(customers.account(accountId)).volumeHistories.put(name, history);
+        if (history.cacheId == null) {
+            history.cacheId = Secrets.randomHex(CACHE_ID_BYTES);
+        }
+        return history;
+    }
+
+    /** Makes a whole archive the latest version, unless it is that already. Reading jobs keep the one that they have. */
+    void add(int accountId, String name, Volume saved) {
+        VolumeHistory history = edit(accountId, name);
+        Volume before = customers.account(accountId).volumes.put(name, saved);
+        if (!saved.archive().equals(before.archive())) {
+            readingJobIds(accountId, name).forEach(jobId -> history.readers.putIfAbsent(jobId, history.lastNumber));
+            history.add(saved.archive(), saved.bytes(), clock.nowS(), saved.jobId());
+        }
+    }
+
+    /** Deletes the versions that are no longer kept or read, and the pieces of unfinished uploads. */
+    void tidy(int accountId, String name, FileStore files) {
+        VolumeHistory history = edit(accountId, name);
+        history.trim(readingJobIds(accountId, name), clock.nowS());
+        history.uploadUntilS = 0;
+        List<String> archives =
+                history.all().map(Versioning.VolumeVersion::archive).toList();
+        transactions.sql().afterCommit(() -> files.retainArchives(accountId, FileStore.VOLUME + name, archives));
+    }
+
+    /** Returns the archive with which a job starts. */
+    Optional<String> archiveFor(Job job, String name) {
+        VolumeHistory history = read(job.accountId, name);
+        return history.find(history.readers.getOrDefault(job.id, history.lastNumber))
+                .map(Versioning.VolumeVersion::archive);
+    }
+
+    private Set<Long> readingJobIds(int accountId, String name) {
+        return jobs.open().stream()
+                .filter(job -> job.accountId == accountId && job.isOpen() && !job.isWaiting())
+                .filter(job -> job.readOnlyVolumes.contains(name))
+                .map(job -> job.id)
+                .collect(Collectors.toSet());
+    }
+}

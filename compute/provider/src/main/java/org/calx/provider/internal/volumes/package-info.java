@@ -1,0 +1,2 @@
+/** The agent's cache of volumes, and the files that a checkpoint holds back. */
+package org.calx.provider.internal.volumes;
