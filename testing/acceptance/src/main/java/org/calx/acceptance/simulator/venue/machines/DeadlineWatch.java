@@ -57,7 +57,8 @@ final class DeadlineWatch implements Check {
                 .filter(each -> each.get("job_id").asLong() == job.jobId())
                 .findFirst()
                 .orElseThrow();
-        if (Money.exceeds(view.get("cost").decimalValue(), promised.maxTotal)) {
+        BigDecimal lateTax = scene.deals.lateTax(stored -> stored.id == job.jobId());
+        if (Money.exceeds(view.get("cost").decimalValue(), promised.maxTotal.add(lateTax))) {
             scene.violate(
                     Promise.QUOTE_IS_KEPT,
                     "deadline-job-above-quote",

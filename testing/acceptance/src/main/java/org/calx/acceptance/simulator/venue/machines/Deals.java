@@ -2,16 +2,22 @@ package org.calx.acceptance.simulator.venue.machines;
 
 import static org.calx.acceptance.simulator.venue.machines.Scene.GRID;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.rent.GridStore;
 import org.calx.acceptance.simulator.venue.rent.Mirror;
+import org.calx.acceptance.simulator.venue.rent.Vat;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.service.internal.journal.Period;
 import org.calx.service.internal.journal.PostedEntry;
@@ -39,6 +45,16 @@ final class Deals implements Check {
     Stream<Deal> all() {
         return List.copyOf(deals.values()).stream()
                 .filter(deal -> deal.buyer != null && !deal.buyer.hasLeft() && deal.stored() != null);
+    }
+
+    /** The tax on some jobs' leases that has risen after their hours were bought, and that no budget can therefore limit. */
+    BigDecimal lateTax(Predicate<Job> isCounted) {
+        Set<Long> jobIds = store.jobs.all().filter(isCounted).map(job -> job.id).collect(Collectors.toSet());
+        return Money.ofMicros(store.leases
+                .all()
+                .filter(lease -> jobIds.contains(lease.use.jobId))
+                .mapToLong(Vat::lateMicros)
+                .sum());
     }
 
     LeaseView read(Customer buyer, long leaseId) {

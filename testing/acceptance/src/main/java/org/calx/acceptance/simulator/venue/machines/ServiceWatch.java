@@ -29,7 +29,9 @@ record ServiceWatch(Scene scene) implements Check {
                 .filter(call -> call.params().has("budget"))
                 .map(call -> call.params().get("budget").decimalValue())
                 .reduce(service.get("budget").decimalValue(), BigDecimal::max);
-        if (Money.exceeds(service.get("cost").decimalValue(), budget)) {
+        BigDecimal lateTax = scene.deals.lateTax(job -> job.accountId == owner.accountId()
+                && job.name.equals(service.get("name").asString()));
+        if (Money.exceeds(service.get("cost").decimalValue(), budget.add(lateTax))) {
             scene.violate(
                     Promise.QUOTE_IS_KEPT,
                     "service-above-budget",

@@ -46,6 +46,12 @@ public final class Vat {
                         micros, includedBps(lease), lease.heldTaxBps.lastEntry().getValue());
     }
 
+    /** Returns the tax that a lease was charged because its buyer's rate rose after the hours were bought. */
+    public static long lateMicros(Lease lease) {
+        long heldMicros = addedMicros(lease, lease.startS) - addedMicros(lease, lease.settledS);
+        return Math.max(0, lease.addedTaxMicros - heldMicros);
+    }
+
     /** Returns the amount that has the same net value at another rate. */
     static long convertMicros(long micros, long fromBps, long toBps) {
         long divisor = ShownTerms.WHOLE_BPS + fromBps;
