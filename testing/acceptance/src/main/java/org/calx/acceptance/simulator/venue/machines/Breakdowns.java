@@ -1,11 +1,13 @@
 package org.calx.acceptance.simulator.venue.machines;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.calx.acceptance.simulator.venue.story.Action;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
@@ -15,6 +17,9 @@ import org.calx.grid.api.Renting.Tier;
 final class Breakdowns {
     /** Begins the target of an incident that stops a cluster with its agent. */
     static final String POWER = "the power of ";
+
+    /** Begins the target of an incident of a cluster's GPUs or their driver. */
+    static final String GPUS = "the GPUs of ";
 
     private Breakdowns() {}
 
@@ -41,6 +46,15 @@ final class Breakdowns {
                                                 fail(scene, turn, cluster, List.of(turn.pick(cluster.nodes)))),
                                 "release")
                         .fault(),
+                gpuFault(actions, "heat", SimulatedGpus.Fault.HOT),
+                gpuFault(actions, "driver-update", SimulatedGpus.Fault.MISMATCH),
+                gpuFault(actions, "failed-fabric", SimulatedGpus.Fault.NO_FABRIC),
+                gpuFault(actions, "lost-gpu", SimulatedGpus.Fault.LOST),
+                actions.of("downtime", 0.04, Breakdowns::maintain, "announce_maintenance")
+                        .fault(),
+                actions.of("empty-account", 0.04, Breakdowns::emptyAccount, "run_batch", "private/withdraw")
+                        .by(Trait.SHORT_OF_CASH)
+                        .fault(),
                 actions.of("outage-at-release", 0.05, Breakdowns::releaseBeforeOutage, "release")
                         .fault(),
                 actions.of("renege", 0.1, Breakdowns::renege, "release").by(Trait.PROFIT_SEEKING));
@@ -49,6 +63,83 @@ final class Breakdowns {
     private static Optional<Cluster> any(Scene scene, Turn turn) {
         return turn.any(
                 scene.clusters.listed().stream().filter(Cluster::isWhole).toList());
+    }
+
+    private static Action gpuFault(Actions actions, String name, SimulatedGpus.Fault fault) {
+        return actions.of(name, 0.04, (scene, turn) -> busyCluster(scene, turn).ifPresent(cluster -> {
+                    cluster.breakGpus(busyNode(turn, cluster), fault);
+                    repairAfter(
+                            scene,
+                            cluster,
+                            GPUS + cluster.name,
+                            Duration.ofHours(turn.random().nextInt(2, 12)));
+                }))
+                .fault();
+    }
+
+    /** A working cluster, on which something runs if there is one. */
+    private static Optional<Cluster> busyCluster(Scene scene, Turn turn) {
+        return turn.any(scene.clusters.listed().stream()
+                        .filter(cluster -> cluster.isWhole()
+                                && cluster.engine.running().findAny().isPresent())
+                        .toList())
+                .or(() -> any(scene, turn));
+    }
+
+    private static String busyNode(Turn turn, Cluster cluster) {
+        List<String> busy = cluster.nodes.stream()
+                .filter(node -> cluster.engine.running().anyMatch(run -> run.uses(node)))
+                .toList();
+        return turn.pick(busy.isEmpty() ? cluster.nodes : busy);
+    }
+
+    /** Announces maintenance a few hours ahead, and then really takes the node down. */
+    private static void maintain(Scene scene, Turn turn) {
+        busyCluster(scene, turn).filter(cluster -> cluster.owner.isPresent()).ifPresent(cluster -> {
+            Turn owner = turn.as(cluster.owner);
+            String node = busyNode(turn, cluster);
+            Duration notice = Duration.ofHours(turn.random().nextInt(2, 4));
+            Duration length = Duration.ofHours(turn.random().nextInt(1, 4));
+            long startS = scene.nowS() + notice.toSeconds();
+            long endS = startS + length.toSeconds();
+            cluster.maintenanceEndS = Math.max(cluster.maintenanceEndS, endS);
+            scene.allow(owner, BigDecimal.ONE);
+            owner.call(
+                    Scene.GRID + "announce_maintenance",
+                    "'cluster_id': %s, 'max_credit': 1000, 'downtime': {'node': '%s', 'start_s': %s, 'end_s': %s}",
+                    cluster.id(),
+                    node,
+                    startS,
+                    endS);
+            scene.world.later(notice, "beginning maintenance", () -> {
+                if (cluster.isWhole() && scene.world.now().isBefore(lastRepair(scene))) {
+                    fail(scene, cluster, List.of(node), length);
+                }
+            });
+        });
+    }
+
+    /** A customer with a running job withdraws all free cash, and pays it in again hours later. */
+    private static void emptyAccount(Scene scene, Turn turn) {
+        JobUsers.train(scene, turn);
+        scene.awaitHolds();
+        Customer customer = turn.customer();
+        BigDecimal cash = customer.money("available_withdrawal_funds").setScale(2, RoundingMode.DOWN);
+        Duration delay = Duration.ofHours(turn.random().nextInt(3, 30));
+        if (cash.signum() > 0 && scene.world.now().plus(delay).isBefore(lastRepair(scene))) {
+            turn.call(
+                    "private/withdraw",
+                    "'currency': '%s', 'amount': %s, 'address': '%s', 'request_id': '%s'",
+                    scene.world.setup().currency(),
+                    cash,
+                    customer.bankAccount(),
+                    Draws.id(turn));
+            scene.whenHealthy(delay, "paying in again", () -> {
+                if (customer.isPresent()) {
+                    scene.world.bank().deposit(customer, cash);
+                }
+            });
+        }
     }
 
     /** The venue goes down before an agent has heard of a release. */
@@ -106,13 +197,16 @@ final class Breakdowns {
                 .forEach(cluster -> fail(scene, turn, cluster, cluster.nodes));
     }
 
-    private static void repairAfter(Scene scene, Cluster cluster, String target, Duration time) {
-        Incident incident = scene.world.incidents().begin(Incident.Kind.PROVIDER, target);
-        Instant lastDay = scene.world
+    private static Instant lastRepair(Scene scene) {
+        return scene.world
                 .setup()
                 .start()
                 .plus(Duration.ofDays(scene.world.setup().days()).minusHours(10));
-        Duration left = Duration.between(scene.world.now(), lastDay);
+    }
+
+    private static void repairAfter(Scene scene, Cluster cluster, String target, Duration time) {
+        Incident incident = scene.world.incidents().begin(Incident.Kind.PROVIDER, target);
+        Duration left = Duration.between(scene.world.now(), lastRepair(scene));
         scene.world.later(time.compareTo(left) < 0 ? time : left, "repairing " + target, () -> {
             cluster.repair();
             scene.world.incidents().end(incident);

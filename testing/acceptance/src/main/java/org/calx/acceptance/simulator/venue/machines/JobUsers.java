@@ -35,6 +35,7 @@ final class JobUsers {
                 actions.of("job", 0.5, JobUsers::runRented, "run_job", "get_upload_ticket")
                         .basic(),
                 actions.of("job-on-lease", 0.6, JobUsers::runOnLease, "run_job", "submit_job", "upload_folder"),
+                actions.of("training", 0.1, JobUsers::train, "run_batch"),
                 actions.of(
                         "job-array",
                         0.08,
@@ -110,6 +111,20 @@ final class JobUsers {
                 .quoted(quote.get("price").decimalValue(), quote.get("total").decimalValue());
         scene.jobs.add(new Workload(
                 turn.customer(), job.get("job_id").asLong(), program, true, volume, nowS, hours * Draws.HOUR_S));
+    }
+
+    /** Runs a job that renews, with a budget that also covers some lost hours. */
+    static void train(Scene scene, Turn turn) {
+        int gpus = turn.random().nextInt(1, 3);
+        Program program = program(turn, turn.random().nextInt(4, 12));
+        BigDecimal budget = Draws.price(turn, 10, 30).multiply(BigDecimal.valueOf(gpus));
+        String file = file(
+                program, "resources: {model: %s, gpus: %s}".formatted(Draws.model(scene.world), gpus), results(null));
+        scene.allow(turn, budget);
+        long nowS = scene.nowS();
+        JsonNode job =
+                turn.call(GRID + "run_batch", file + ", 'request_id': '%s', 'budget': %s", Draws.id(turn), budget);
+        scene.jobs.add(new Workload(turn.customer(), job.get("job_id").asLong(), program, true, null, nowS, 0));
     }
 
     private static void runWithDeadline(Scene scene, Turn turn) {

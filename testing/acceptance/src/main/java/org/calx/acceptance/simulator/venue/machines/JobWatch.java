@@ -1,9 +1,11 @@
 package org.calx.acceptance.simulator.venue.machines;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.grid.api.Renting.LeaseState;
@@ -56,6 +58,7 @@ final class JobWatch implements Check {
                 .filter(lease -> lease.startS() < nowS - LAG_S && lease.endS() >= nowS + hours * Draws.HOUR_S)
                 .filter(lease -> !scene.wasDown(lease.provider(), lease.startS(), nowS)
                         && scene.history.wasCalm(lease.startS(), nowS)
+                        && takesNewWork(lease)
                         && isIdle(lease)
                         && !hasNewNeighbour(turn, lease))
                 .filter(lease -> scene.history
@@ -68,6 +71,20 @@ final class JobWatch implements Check {
                         turn.customer(),
                         "pays for new machines for %s while lease %s is idle".formatted(workload, lease.leaseId()),
                         "no-lease-named"));
+    }
+
+    /** A node that is hot, has only just recovered or is about to go into maintenance gets no new workloads. */
+    private boolean takesNewWork(LeaseView lease) {
+        long nowS = scene.nowS();
+        var calendar = scene.store.clusters.get(scene.store.leases.get(lease.leaseId()).clusterId).calendar;
+        return lease.nodes().stream()
+                        .noneMatch(slot -> calendar.hasMaintenance(slot.node(), nowS - LAG_S, nowS + Draws.HOUR_S))
+                && scene
+                        .world
+                        .incidents()
+                        .since(Instant.ofEpochSecond(nowS - Draws.DAY_S), Incident.Kind.PROVIDER)
+                        .stream()
+                        .noneMatch(fault -> fault.target().equals(Breakdowns.GPUS + lease.provider()));
     }
 
     /** Whether its owner has just started something on its node, which may take its GPUs before the engine knows. */

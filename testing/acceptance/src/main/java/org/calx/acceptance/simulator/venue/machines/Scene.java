@@ -92,6 +92,7 @@ final class Scene {
                 files,
                 limits,
                 new InstanceWatch(this),
+                new AccidentWatch(this),
                 new LostDiskWatch(this),
                 new FolderWatch(this),
                 new ServiceWatch(this));
