@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.calx.service.internal.journal.DealId;
+import tools.jackson.databind.node.ArrayNode;
 
 /** A declared defaulter's cash pays the second rank in proportion, by {@code docs/finance/claims.md}. */
 final class EstateRules extends DealRules {
@@ -40,6 +41,7 @@ final class EstateRules extends DealRules {
 
     @Override
     void onHold(Doc estate, Hold hold, long timeS) {
+        updateClaims(estate);
         for (Doc receipt : report(estate).list("receipts")) {
             Predicate<Doc> isOwn = claim -> claim.get("holder_id") == receipt.get("account");
             long nettedMicros = estate.list("debts").stream()
@@ -53,6 +55,19 @@ final class EstateRules extends DealRules {
         }
         divide(estate, hold.micros(), claim -> unsecuredMicros(estate, claim));
         divide(estate, hold.micros(), claim -> unpaidMicros(estate, claim));
+    }
+
+    /** A claim may arise or change hands while the cash is being held. Its amount still comes from its deal. */
+    private void updateClaims(Doc estate) {
+        List<Doc> stored = documents.after(estate).list("debts");
+        ArrayNode claims = (ArrayNode) estate.at("debts").json();
+        for (int index = 0; index < stored.size(); index++) {
+            if (index == claims.size()) {
+                claims.add(stored.get(index).json().deepCopy());
+                estate.at("debts/" + index).set("dividend_micros", 0);
+            }
+            estate.at("debts/" + index).set("holder_id", stored.get(index).get("holder_id"));
+        }
     }
 
     private void divide(Doc estate, long maxMicros, ToLongFunction<Doc> weight) {
