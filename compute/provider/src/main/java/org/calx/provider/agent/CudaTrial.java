@@ -16,8 +16,8 @@ import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.internal.CudaProbe;
-import org.calx.provider.internal.GpuControl;
 import org.calx.provider.internal.TrialImage;
+import org.calx.provider.internal.gpu.GpuControl;
 
 /** One run of the {@link CudaProbe}: in a container as a buyer's job would be, or in the sandbox on a machine that runs no images. */
 final class CudaTrial {

@@ -16,7 +16,7 @@ import org.calx.grid.protocol.internal.GpuHealth.GpuRecovery;
 import org.calx.grid.protocol.internal.GpuHealth.GpuState;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
-import org.calx.provider.internal.GpuControl;
+import org.calx.provider.internal.gpu.GpuControl;
 
 /**
  * Probes and resets the GPUs of the agent's own machine in the background. A GPU is probed when the agent starts, when it changes hands, when

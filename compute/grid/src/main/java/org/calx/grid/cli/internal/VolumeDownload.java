@@ -9,11 +9,11 @@ import java.io.PrintStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import org.calx.api.internal.file.DurableFiles;
 import org.calx.grid.client.internal.versions.Chunk;
 import org.calx.grid.client.internal.versions.FileEntry;
 import org.calx.grid.client.internal.versions.LocalFiles;
@@ -107,8 +107,7 @@ record VolumeDownload(PieceReader reader, Path folder, PrintStream notes) {
                 }
                 out.setLength(offsetBytes);
             }
-            // No sync: after a crash, a repeat finds what is damaged by its digest.
-            Files.move(draft, file, StandardCopyOption.REPLACE_EXISTING);
+            DurableFiles.publish(draft, file);
         }
         LocalFiles.setAttributes(file, entry);
     }

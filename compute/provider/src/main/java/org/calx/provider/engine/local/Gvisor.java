@@ -25,8 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userFlags, boolean hasHostSockets) {
     private static final String FILE = "gvisor.json";
-    private static final String INSTALL =
-            "install gVisor's current release from https://gvisor.dev/docs/user_guide/install/";
+    private static final String INSTALL = "install gVisor's current release as its own installation guide describes";
 
     /** The kernel has threads of its own for each process, and ends when it cannot make one. */
     private static final int HOST_THREADS_PER_PROCESS = 8;

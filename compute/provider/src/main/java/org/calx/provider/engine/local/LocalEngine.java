@@ -28,8 +28,8 @@ import org.calx.provider.engine.Scratch;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.engine.local.LastingDisks.Label;
 import org.calx.provider.internal.FolderShelf;
-import org.calx.provider.internal.GpuControl;
 import org.calx.provider.internal.PortableDisks;
+import org.calx.provider.internal.gpu.GpuControl;
 
 /**
  * Rents out this machine. Each lease gets its own cores, memory limit, user id and scratch file system, and runs each job

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
-import org.calx.provider.internal.GpuControl;
 import org.calx.provider.internal.PciAddress;
+import org.calx.provider.internal.gpu.GpuControl;
 
 /**
  * The GPUs of a {@link LocalEngine}.

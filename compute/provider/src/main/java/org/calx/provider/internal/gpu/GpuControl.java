@@ -1,4 +1,4 @@
-package org.calx.provider.internal;
+package org.calx.provider.internal.gpu;
 
 import java.util.Collection;
 import java.util.List;
@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.calx.provider.engine.Engine;
 
-/** What the agent can do to the NVIDIA GPUs of its own machine, which it names by {@link PciAddress}. No method waits for the driver. */
+/** What the agent can do to the NVIDIA GPUs of its own machine, which it names by PCI address. No method waits for the driver. */
 public interface GpuControl {
     /** The GPUs that are rented out. */
     List<String> addresses();
