@@ -116,14 +116,16 @@ final class Investors {
         return micros;
     }
 
-    /** What a sale has earned, without or with the changes of this commit that the rules have not reached. */
+    /** What a sale has earned, without or with the changes of this commit whose place in it is unknown. */
     long earnedMicros(SoldRent rent, boolean isBefore) {
         Lease first = store.leases.get(rent.leaseId);
         FirmContract contract = isBefore ? store.contracts.before(rent.leaseId) : store.contracts.get(rent.leaseId);
         long micros = contract == null ? 0 : new ContractTerms(commit, contract).recourseMicros();
         long commissionFreeMicros = 0;
         for (Lease part : store.parts(rent.leaseId).toList()) {
-            Lease lease = isBefore && !settledS.containsKey(part.id) ? store.leases.before(part.id) : part;
+            // The rules follow the order of the entries, so usage that they have not reached was settled later.
+            boolean isLater = !settledS.containsKey(part.id) && (isBefore || commit.has(GridEntryType.USAGE, part));
+            Lease lease = isLater ? store.leases.before(part.id) : part;
             if (lease != null) {
                 micros += rentMicros(lease, first);
                 commissionFreeMicros += feesMicros(lease, first.seller) + lease.outageMicros;
