@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.faults;
 
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +63,7 @@ final class ItemOperator implements Check {
     /** Results without an owner are left to those who know the providers. */
     @Override
     public void daily() {
+        payOutageHours();
         if (world.incidents().losses().isEmpty() || list().isEmpty()) {
             return;
         }
@@ -80,6 +82,13 @@ final class ItemOperator implements Check {
             Repairs.awaitRetries(world);
             decideAll();
             Repairs.awaitRetries(world);
+        }
+    }
+
+    /** An overdue debt for an outage's hours is the only item that may open without a loss of data. */
+    private void payOutageHours() {
+        if (!world.incidents().since(Instant.EPOCH).isEmpty()) {
+            list().stream().filter(Rows.where("kind", "outage_hours")).forEach(this::dismiss);
         }
     }
 
