@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.LostUsage;
 import org.calx.grid.internal.money.OutageHours;
+import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.Needs;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Enrolment.Rejection;
@@ -88,6 +90,8 @@ public final class Metering {
                 rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
             }
         }
+        report.intervals().forEach(interval -> places.get(interval.leaseId())
+                .forEach(lease -> countDraws(cluster, lease, interval)));
         report.intervals().stream()
                 .filter(interval -> !places.get(interval.leaseId()).isEmpty())
                 .forEach(interval -> lostUsage(cluster).listUnbilled(places.get(interval.leaseId()), interval));
@@ -143,6 +147,51 @@ public final class Metering {
             }
         }
         return fault;
+    }
+
+    /** Counts a workload's drawn units for the leases that lend them, since an outage can keep a new lease from the agent. */
+    private void countDraws(Cluster cluster, Lease workload, Interval interval) {
+        for (Placement placement : workload.placements) {
+            if (placement.clusterId != cluster.id
+                    || !placement.nodeName.equals(interval.node())
+                    || interval.units() < placement.units
+                    || interval.toS() > grid.nowS() + SKEW_S) {
+                continue;
+            }
+            for (Draw draw : placement.draws) {
+                Lease lender = grid.leases.get(draw.leaseId());
+                long fromS = Math.max(interval.fromS(), draw.fromS());
+                long toS = Math.min(interval.toS(), Math.min(draw.toS(), placement.toS));
+                if (lender != null && lender.fault == null && fromS < toS) {
+                    lender.placements.stream()
+                            .filter(booking -> booking.nodeId == placement.nodeId)
+                            .forEach(booking -> fillGaps(cluster, lender, booking, fromS, Math.min(toS, booking.toS)));
+                }
+            }
+        }
+    }
+
+    /** Records a booking's lent units where it has no usage. A lost time is left out, because its draws may be outdated. */
+    private void fillGaps(Cluster cluster, Lease lender, Placement booking, long fromS, long toS) {
+        long atS = Math.max(fromS, Math.max(booking.fromS, booking.completeS));
+        while (atS < toS) {
+            long untilS = Math.min(toS, Objects.requireNonNullElse(booking.usage.steps.higherKey(atS), toS));
+            if (booking.usage.sum(atS, untilS) == 0 && !lostUsage(cluster).isBeforeRecovery(atS)) {
+                int units = (int) (lentUnitS(lender, booking, atS, untilS) / (untilS - atS));
+                record(grid.changed(lender), booking, atS, untilS, Math.min(units, booking.units));
+            }
+            atS = untilS;
+        }
+    }
+
+    private long lentUnitS(Lease lender, Placement booking, long fromS, long toS) {
+        return grid.account(lender.holder()).leases.stream()
+                .flatMap(lease -> lease.placements.stream())
+                .filter(placement -> placement.nodeId == booking.nodeId)
+                .flatMap(placement -> Draw.before(placement.draws, placement.toS).stream())
+                .filter(draw -> draw.leaseId() == lender.id)
+                .mapToLong(draw -> draw.unitS(fromS, toS))
+                .sum();
     }
 
     /** Complete time can only be lowered, and time in which the same agent called the node failed is never billed. Returns what that leaves out. */

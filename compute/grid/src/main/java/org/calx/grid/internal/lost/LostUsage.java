@@ -33,6 +33,13 @@ public record LostUsage(
                         .isPresent();
     }
 
+    /** Whether a time lies before the end of the last loss of data. */
+    public boolean isBeforeRecovery(long atS) {
+        return Losses.last(transactions.sql())
+                .filter(loss -> atS < timeS(loss.toNs()))
+                .isPresent();
+    }
+
     /** Opens an item if none of a place's leases bills an interval's lost time. Call it after the whole report is applied. */
     public void listUnbilled(List<Lease> place, Usage.Interval interval) {
         Lease last = place.getLast();

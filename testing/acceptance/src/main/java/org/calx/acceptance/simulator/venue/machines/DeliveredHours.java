@@ -2,6 +2,7 @@ package org.calx.acceptance.simulator.venue.machines;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.LongBinaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
@@ -15,6 +16,7 @@ import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.money.GridEntryType;
+import org.calx.grid.internal.state.Draw;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 import org.calx.service.method.ApiJson;
@@ -55,7 +57,11 @@ record DeliveredHours(Scene scene) implements Check {
         long slackS = lease.gpus() * (LAG_S * (1 + downtimes) + FAULT_LAG_S * faults);
         String counted = "got %s GPU-seconds, and the venue counts %s".formatted(deliveredS, lease.usedS());
         if (lease.usedS()
-                > deliveredS + forgottenLoansUnitS(deal, fromS, toS) + slackS + lease.gpus() * briefCutsS(lease)) {
+                > deliveredS
+                        + forgottenLoansUnitS(deal, fromS, toS)
+                        + unheardLoansUnitS(deal, fromS, toS)
+                        + slackS
+                        + lease.gpus() * briefCutsS(lease)) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "undelivered-hours-billed",
@@ -67,7 +73,7 @@ record DeliveredHours(Scene scene) implements Check {
         // Without the venue, an agent keeps holding GPUs that the next part of the same hours no longer has.
         long unpaidS = (faults > 0 ? Math.min(deliveredS, soldS) : deliveredS)
                 - concededUnitS(deal)
-                - carriedUnitS(deal, fromS, toS)
+                - Math.max(carriedUnitS(deal, fromS, toS), unheardDrawsUnitS(deal, fromS, toS))
                 - overrunUnitS(deal, toS)
                 - slackS
                 - lease.usedS();
@@ -175,6 +181,55 @@ record DeliveredHours(Scene scene) implements Check {
             return 0;
         }
         return deliveredUnitS(deal, fromS, scene.history.heardS(fromS, toS));
+    }
+
+    /** What other leases were billed for a workload, while a fault kept those draws from its agent. */
+    private long unheardDrawsUnitS(Deal deal, long fromS, long toS) {
+        return sumOverFaults(fromS, toS, (startS, endS) -> {
+            long billedUnitS = draws(deal.stored())
+                    .mapToLong(draw -> Math.min(
+                            draw.unitS(startS, endS),
+                            Hours.usedUnitS(scene.store.leases.get(draw.leaseId()), startS, endS)))
+                    .sum();
+            return billedUnitS
+                    - scene.clusters
+                            .truths()
+                            .mapToLong(truth -> truth.borrowedUnitS(deal.place(), startS, endS))
+                            .sum();
+        });
+    }
+
+    /** What workloads drew from a lease, while a fault kept that lease from its agent. */
+    private long unheardLoansUnitS(Deal deal, long fromS, long toS) {
+        return sumOverFaults(fromS, toS, (startS, endS) -> {
+            long lentUnitS = scene.store
+                    .leases
+                    .all()
+                    .flatMap(DeliveredHours::draws)
+                    .filter(draw -> draw.leaseId() == deal.id())
+                    .mapToLong(draw -> draw.unitS(startS, endS))
+                    .sum();
+            return lentUnitS - deliveredUnitS(deal, startS, endS);
+        });
+    }
+
+    private static Stream<Draw> draws(Lease lease) {
+        return lease.placements.stream().flatMap(node -> Draw.before(node.draws, node.toS).stream());
+    }
+
+    /** Sums what is positive of a measure, over the parts of an interval that had a fault without a loss of data. */
+    private long sumOverFaults(long fromS, long toS, LongBinaryOperator measure) {
+        long sum = 0;
+        long countedS = fromS;
+        for (Incident fault : scene.history.faults(fromS, toS).toList()) {
+            long startS = Math.max(countedS, fault.start().getEpochSecond());
+            long endS = Math.min(toS, scene.world.incidents().endOf(fault).getEpochSecond());
+            if (startS < endS && !History.isLoss(fault)) {
+                sum += Math.max(0, measure.applyAsLong(startS, endS));
+                countedS = endS;
+            }
+        }
+        return sum;
     }
 
     /** What a lease got in a lost time, if an item has listed its usage. */
