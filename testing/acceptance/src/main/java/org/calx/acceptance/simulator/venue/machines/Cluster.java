@@ -40,7 +40,9 @@ final class Cluster {
     private final World world;
     private final Path folder;
     private final Enrolment.Joined joined;
-    private boolean hasLeft;
+
+    /** When its provider removed it and stopped its agent; 0 until then. */
+    private long leftS;
 
     /** Joins the venue, and starts the agent, which registers the nodes. */
     Cluster(Turn turn, String name, int nodeCount, Runnable beforeCycle) {
@@ -102,7 +104,11 @@ final class Cluster {
     }
 
     boolean hasLeft() {
-        return hasLeft;
+        return leftS > 0;
+    }
+
+    long leftS() {
+        return leftS;
     }
 
     /** Whether the agent and all nodes work. */
@@ -133,7 +139,7 @@ final class Cluster {
 
     /** Repairs all nodes, and starts the agent if it is off. */
     void repair() {
-        if (!hasLeft) {
+        if (!hasLeft()) {
             nodes.forEach(engine::repair);
             if (!agent.isOn()) {
                 agent.switchOn();
@@ -144,6 +150,6 @@ final class Cluster {
 
     void leave() {
         switchOff();
-        hasLeft = true;
+        leftS = world.now().getEpochSecond();
     }
 }

@@ -73,6 +73,7 @@ record DeliveredHours(Scene scene) implements Check {
         // Without the venue, an agent keeps holding GPUs that the next part of the same hours no longer has.
         long unpaidS = (faults > 0 ? Math.min(deliveredS, soldS) : deliveredS)
                 - concededUnitS(deal)
+                - abandonedUnitS(deal, fromS, toS)
                 - Math.max(carriedUnitS(deal, fromS, toS), unheardDrawsUnitS(deal, fromS, toS))
                 - overrunUnitS(deal, toS)
                 - slackS
@@ -270,6 +271,22 @@ record DeliveredHours(Scene scene) implements Check {
                 .filter(cut -> scene.history.lasted(cut, Duration.ofHours(1)))
                 .anyMatch(cut -> !scene.history.wasCalm(
                         cut.start().getEpochSecond(), cut.start().getEpochSecond()));
+    }
+
+    /** What was delivered in a lost time in which its provider then left, so that no agent repeats the reports. */
+    private long abandonedUnitS(Deal deal, long fromS, long toS) {
+        return scene.clusters.all().stream()
+                .filter(Cluster::hasLeft)
+                .flatMapToLong(cluster -> scene.history
+                        .faults(cluster.leftS(), cluster.leftS())
+                        .filter(History::isLoss)
+                        .mapToLong(loss -> cluster.engine
+                                .truth()
+                                .deliveredUnitS(
+                                        deal.place(),
+                                        Math.max(fromS, loss.lostSince().getEpochSecond()),
+                                        toS)))
+                .sum();
     }
 
     /** What is missing of the time that was disputed or taken back. */
