@@ -25,6 +25,7 @@ import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -80,6 +81,28 @@ class InterruptionsTest extends RelayTestBase {
 
         assertThat(Stream.of(0, 1, 2).map(at -> effect(NAMES.get(at), before.get(at), during.get(at), after.get(at))))
                 .containsExactlyElementsOf(effects);
+    }
+
+    @Test
+    void aJobAndAnInstanceThatResumeOnOwnHoursWaitForTheirPriceAfterThem() {
+        startAll("standard", 1_000);
+        call(ALICE, "delete_service", "'name': 'llm'");
+        market.allow(ALICE, 0);
+        host.pass(2 * HOUR);
+        setPrice(3);
+        market.allow(ALICE, 1_000);
+        market.rent(ALICE, Market.h100(8, 2, Tier.STANDARD));
+        host.pass(HOUR);
+        assertThat(host.plan.jobs()).hasSize(2);
+
+        host.pass(2 * HOUR);
+        assertThat(host.plan.jobs())
+                .as("the job and the instance have accepted only 2")
+                .isEmpty();
+
+        setPrice(2);
+        host.pass(3 * HOUR / 2);
+        assertThat(host.plan.jobs()).hasSize(2);
     }
 
     private String effect(String name, String before, String during, String after) {

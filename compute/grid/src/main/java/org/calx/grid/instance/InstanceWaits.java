@@ -65,7 +65,7 @@ record InstanceWaits(
     void begin(Instance instance, Lease lease, String reason) {
         instances.halt(instance, reason);
         instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.budgetedMicros();
-        instance.priceMicros = lease.use.isOwnHoursOnly ? 0 : lease.renewal.priceMicros;
+        instance.priceMicros = lease.use.isOwnHoursOnly ? lease.use.awaitedPriceMicros : lease.renewal.priceMicros;
         instance.failedResumes = lease.use.isInterrupted ? 0 : instance.failedResumes + 1;
         // Each try uses up an hour's allowance, so the pauses grow.
         instance.retryS = clock.nowS()

@@ -279,6 +279,7 @@ public final class Instances {
                     lease,
                     Optional.ofNullable(instance.leftBudgetMicros)
                             .or(() -> Optional.ofNullable(instance.budgetMicros)));
+            lease.use.awaitedPriceMicros = InstanceWaits.isResuming(instance) ? instance.priceMicros : 0;
             instance.priceMicros = lease.priceMicros();
         }
         grid.workloads.move(instance, InstanceState.STARTING, null);

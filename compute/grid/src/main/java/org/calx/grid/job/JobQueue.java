@@ -207,8 +207,9 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             return Jobs.usable(named);
         }
         Lease lease = rentals.rent(job, wish, requestId);
-        lease.limitPrice(
-                wish.maxPrice().map(max -> Amounts.micros("max_price", max)).orElse(null));
+        Optional<Long> maxPriceMicros = wish.maxPrice().map(max -> Amounts.micros("max_price", max));
+        lease.limitPrice(maxPriceMicros.orElse(null));
+        lease.use.awaitedPriceMicros = job.attempt > 1 ? maxPriceMicros.orElse(0L) : 0;
         job.isRequeued = lease.tier == Tier.SPOT;
         if (job.budgetMicros > 0) {
             rentals.hours().renewWithin(lease, job.budgetMicros);

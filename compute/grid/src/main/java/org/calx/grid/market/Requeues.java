@@ -45,9 +45,11 @@ record Requeues(
                 || parties.ownership().isOverdue(lease)) {
             return false;
         }
-        // The price of machines that it has lost says nothing about the next ones.
+        // The price of machines that it has lost, or to which only its own hours have led it, says nothing about the
+        // next ones.
+        boolean isDetour = lease.use.isOwnHoursOnly && lease.use.awaitedPriceMicros > 0;
         return hasLostMachines(lease, nowS)
-                || !leases.renewals.isAbovePriceLimit(lease) && isWithinMonthlyBudgets(lease);
+                || (isDetour || !leases.renewals.isAbovePriceLimit(lease)) && isWithinMonthlyBudgets(lease);
     }
 
     private static boolean hasLostMachines(Lease lease, long nowS) {

@@ -38,6 +38,9 @@ public final class LeaseUse {
     /** Whether its workload has accepted no price at which its node is on offer, and so ends with its account's own hours. */
     public boolean isOwnHoursOnly;
 
+    /** The on-demand price for which its workload had waited after an interruption, and waits again after its own hours; 0 for none. */
+    public long awaitedPriceMicros;
+
     /** Whether it has ended for want of machines, so that its workload starts again. */
     public boolean isInterrupted;
 
