@@ -70,7 +70,7 @@ record NetValueCheck(World world, Machines machines) implements Check {
         });
     }
 
-    /** Returns values by a name that includes the deal's stage, so that a payment or a default in between is not compared. */
+    /** Returns values by a name that includes the deal's stage, so that a payment, a default or a breakdown in between is not compared. */
     private Map<String, Long> valuesMicros() {
         Map<String, Long> values = new TreeMap<>();
         months().limit(WATCHED_MONTHS).forEach(future -> {
@@ -86,15 +86,24 @@ record NetValueCheck(World world, Machines machines) implements Check {
             for (JsonNode loan : rows(Finance.read(provider, "get_loans"), "state", "active")) {
                 if (loan.hasNonNull("collateral_value")) {
                     values.put(
-                            "the collateral of loan %s after %d entries"
+                            "the collateral of loan %s with %d working GPUs after %d entries"
                                     .formatted(
                                             loan.get("id"),
+                                            workingGpus(provider, loan),
                                             world.entries().of(JournalFeed.GRID).size()),
                             micros(loan, "collateral_value"));
                 }
             }
         }
         return values;
+    }
+
+    private static int workingGpus(Customer party, JsonNode loan) {
+        return party.api()
+                .read("private/finance.get_machines", "'loan_id': %s", loan.get("id"))
+                .valueStream()
+                .mapToInt(title -> title.get("working_gpus").asInt())
+                .sum();
     }
 
     private void addContracts(Map<String, Long> values, Customer party) {
