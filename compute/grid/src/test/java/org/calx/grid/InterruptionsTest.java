@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.protocol.internal.FailureCause;
@@ -103,6 +104,34 @@ class InterruptionsTest extends RelayTestBase {
         setPrice(2);
         host.pass(3 * HOUR / 2);
         assertThat(host.plan.jobs()).hasSize(2);
+    }
+
+    @Test
+    void aJobAndAReplicaLeaveBrokenGpusWithinTheirPaidHour() {
+        startAll("standard", 1_000);
+        InstanceHost other = new InstanceHost(market, 1, "2.00", host);
+        other.features.add(Syncing.PORTS);
+
+        breakGpus(NodeState.DRAINING);
+        for (long seconds : List.of(300L, 1L, 1L, 1L)) {
+            host.jump(seconds);
+            other.tick();
+        }
+
+        assertThat(other.plan.jobs()).extracting(JobOrder::name).containsExactlyInAnyOrder("train", "llm");
+    }
+
+    @Test
+    void aHostThatKeepsRebootingEndsNoWorkload() {
+        startAll("standard", 1_000);
+        for (int reboots = 0; reboots < 4; reboots++) {
+            failAll(FailureCause.NODE_LOST_MARKER, Optional.empty());
+            host.jump(1);
+        }
+        assertThat(attempts()).containsOnly("");
+
+        pass(2 * STEP_S);
+        assertThat(attempts()).doesNotContain("");
     }
 
     private String effect(String name, String before, String during, String after) {

@@ -215,7 +215,7 @@ class ServicesTest extends RelayTestBase {
     }
 
     @ParameterizedTest
-    @CsvSource({"4, 180", "0, 3600"})
+    @CsvSource({"4, 0", "0, 3600"})
     void anInterruptedReplicaThatDoesNotStartAgainIsReplacedElsewhere(int failedNodes, long waitS) {
         SimulatedCluster first = market.clusters.getFirst();
         market.cluster(Market.RIVAL, 1, "4.00", 0);
@@ -230,14 +230,14 @@ class ServicesTest extends RelayTestBase {
         }
         first.heartbeat();
         report(job, 1, JobState.QUEUED, Optional.empty());
-        for (int part = 0; part < 9; part++) {
+        for (long waitedS = 0; waitedS < waitS * 9 / 10; waitedS += waitS / 10) {
             market.skip(waitS / 10);
             assertThat(service().replicas())
                     .singleElement()
                     .returns(job, ReplicaView::jobId)
                     .returns(ReplicaState.UNHEALTHY, ReplicaView::state);
         }
-        market.skip(waitS / 5);
+        market.skip(waitS / 5 + 1);
 
         assertThat(service().message().orElseThrow()).contains("has not started again");
         assertThat(nextProvider()).isEqualTo("cluster-2");

@@ -176,6 +176,9 @@ public final class Lifecycle {
                 ? lease.endS
                 : Math.min(lease.endS, nowS + RETRY_REPAIR_S);
         failureNotices.review(lease);
+        if (requeues.cutIfStranded(lease)) {
+            return nowS;
+        }
         if (nowS < lease.startS) {
             return Math.min(wakeS, lease.startS);
         }

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.GridClock;
@@ -13,6 +14,7 @@ import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.internal.workloads.Accidents;
 import org.calx.grid.money.Accruals;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Job;
@@ -37,6 +39,8 @@ record Requeues(
     private static final long DELIVERY_S = Amounts.HOUR_S;
 
     private static final long RETRY_HOLD_S = 300;
+    /** How long a job waits on broken GPUs, which a reset may bring back. */
+    private static final long REPAIR_S = 300;
 
     private boolean isInterrupted(Lease lease, long nowS) {
         if (lease.origin != Lease.Origin.JOB
@@ -70,6 +74,53 @@ record Requeues(
     }
 
     /**
+     * Gives up the rest of a job's hour on GPUs that stay broken, so that the job can rent others with that money.
+     *
+     * @return whether the lease's time is now over
+     */
+    boolean cutIfStranded(Lease lease) {
+        long nowS = clock.nowS();
+        if (!canLeaveEarly(lease, nowS) || !Accidents.isBroken(lease, nowS)) {
+            return false;
+        }
+        Job job = lease.jobs.getFirst();
+        long sinceS = Math.max(lease.startS, lease.fault != null ? lease.faultS : job.interruptedS);
+        if (isPlainJob(job)
+                && job.state == JobState.QUEUED
+                && nowS >= clock.outages().endS(sinceS, REPAIR_S)
+                && isInterrupted(lease, nowS)) {
+            long formerEndS = lease.endS;
+            interrupt(lease, job);
+            leases.cut(lease, nowS);
+            leases.settlement.releaseSurplus(lease, formerEndS);
+        }
+        return lease.endS == nowS;
+    }
+
+    /** Hours that are guaranteed, committed to or the account's own are worth keeping, and {@link Repairs} moves them. */
+    private static boolean canLeaveEarly(Lease lease, long nowS) {
+        return lease.isLive()
+                && !lease.jobs.isEmpty()
+                && nowS < lease.endS
+                && lease.pendingMicros == 0
+                && lease.use.lostEndS <= lease.endS
+                && lease.tier != Tier.GUARANTEED
+                && lease.committedToS <= nowS
+                && !lease.hasDrawsAfter(nowS);
+    }
+
+    private static boolean isPlainJob(Job job) {
+        return job.instanceId == 0 && job.serviceId == 0;
+    }
+
+    private void interrupt(Lease lease, Job job) {
+        transactions.changed(lease).use.isInterrupted = true;
+        if (isPlainJob(job)) {
+            workloadStates.interrupt(job, "it has lost its machines, and starts again on others");
+        }
+    }
+
+    /**
      * Takes a lease whose time is over. An instance waits for its own node, and a service replaces its replicas, so neither is queued.
      *
      * @return whether the lease waits for its job's checkpoint, and must not end yet
@@ -80,15 +131,10 @@ record Requeues(
             return false;
         }
         Job job = lease.jobs.getFirst();
-        WorkloadStates states = workloadStates;
-        boolean isQueued = job.instanceId == 0 && job.serviceId == 0;
         if (!lease.use.isInterrupted) {
-            transactions.changed(lease).use.isInterrupted = true;
-            if (isQueued) {
-                states.interrupt(job, "it has lost its machines, and starts again on others");
-            }
+            interrupt(lease, job);
         }
-        if (!isQueued) {
+        if (!isPlainJob(job)) {
             return false;
         }
         if (job.isDelivering()
@@ -96,7 +142,7 @@ record Requeues(
                 && nowS < clock.outages().endS(job.interruptedS, DELIVERY_S)) {
             return true;
         }
-        states.restart(job, job.message);
+        workloadStates.restart(job, job.message);
         job.avoidedClusters = Accidents.isUnusable(lease, nowS) ? List.of(lease.clusterId) : List.of();
         job.failureCause = null;
         lease.jobs.remove(job);

@@ -226,7 +226,7 @@ final class Agent implements AutoCloseable {
     }
 
     private void readRuns() {
-        runs = engine.runs().stream().map(journal.clock()::venue).toList();
+        runs = journal.clock().venue(engine.runs());
         nodes.onRuns(runs, nowS);
     }
 

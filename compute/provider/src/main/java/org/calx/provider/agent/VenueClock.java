@@ -2,6 +2,9 @@ package org.calx.provider.agent;
 
 import java.lang.System.Logger.Level;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.provider.engine.Run;
 
@@ -23,6 +26,9 @@ final class VenueClock {
 
     /** Of the last usage report. It must rise even when the machine's clock is set back. */
     public long sequence;
+
+    /** In a rehearsal, the offset at which each run was last seen before its end, by the run's name. */
+    public Map<String, Long> runOffsetsS = Map.of();
 
     private transient long nextWarningS;
 
@@ -67,7 +73,20 @@ final class VenueClock {
                 lease.metering());
     }
 
-    Run venue(Run run) {
+    /** Converts all of an engine's runs. A skip does not move an ended one, which would be billed for the skipped time. */
+    List<Run> venue(List<Run> runs) {
+        Map<String, Long> offsetsS = new TreeMap<>();
+        for (Run run : runs) {
+            String name = run.job().name();
+            offsetsS.put(name, run.hasEnded() ? Math.min(offsetS, runOffsetsS.getOrDefault(name, offsetS)) : offsetS);
+        }
+        runOffsetsS = isRehearsal() ? offsetsS : Map.of();
+        return runs.stream()
+                .map(run -> shift(run, offsetsS.get(run.job().name())))
+                .toList();
+    }
+
+    private static Run shift(Run run, long offsetS) {
         return new Run(
                 run.job(),
                 run.state(),

@@ -3,7 +3,10 @@ package org.calx.provider.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.Run;
 import org.calx.report.Seeds;
 import org.junit.jupiter.api.Test;
 
@@ -27,5 +30,19 @@ class VenueClockTest {
             // Each of the two clocks is rounded by less than a second.
             assertThat(clock.offsetS * 1_000).isBetween(trueOffsetMs - returnMs - 2_000, trueOffsetMs);
         }
+    }
+
+    @Test
+    void aSkipDoesNotMoveTheEndOfARun() {
+        VenueClock clock = new VenueClock();
+        JobKey job = new JobKey(1, 1, 1);
+        clock.observe(Instant.ofEpochSecond(50), 10_050, Instant.ofEpochSecond(50));
+        clock.venue(List.of(new Run(job, Run.State.RUNNING, null, 10L, null, 1)));
+
+        clock.observe(Instant.ofEpochSecond(60), 20_060, Instant.ofEpochSecond(60));
+
+        assertThat(clock.venue(List.of(new Run(job, Run.State.LOST, null, 10L, 50L, 1))))
+                .extracting(Run::endS)
+                .containsExactly(10_050L);
     }
 }

@@ -153,7 +153,8 @@ final class Replicas {
         if (lease != null && job.hasRun && job.state != JobState.RUNNING) {
             // No health check reaches it. A new attempt may have to pull its image on another node.
             long stoppedS = stoppedSByJob.computeIfAbsent(job.id, _ -> nowS);
-            if (nowS - stoppedS >= (job.interruptedS > 0 ? replica.check.failureS() : MAX_START_S)) {
+            if (Accidents.isBroken(lease, clock.nowS())
+                    || nowS - stoppedS >= (job.interruptedS > 0 ? replica.check.failureS() : MAX_START_S)) {
                 change(service, () -> fail(service, replica, "it was interrupted, and has not started again"));
             }
             return;

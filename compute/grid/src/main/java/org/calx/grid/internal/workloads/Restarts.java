@@ -29,7 +29,7 @@ public record Restarts(
     /** The exit code after SIGKILL. */
     private static final int KILLED = 137;
 
-    /** A job that is lost this often, each time soon after its start, fails instead. */
+    /** A job that is lost this often, each time soon after its start, pauses or fails. */
     private static final int MAX_QUICK_RESTARTS = 3;
 
     private static final long QUICK_S = 300;
@@ -49,9 +49,8 @@ public record Restarts(
             return true;
         }
         if (job.hasRun && job.deadline == null && isFailedByHost(report)) {
-            job.failureCause = FailureCause.HOST;
-            job.retryS = clock.nowS() + PAUSE_S;
-        } else if (!isKilledByHardware(job, report) && (!isLost(job, report) || countLoss(job) > MAX_QUICK_RESTARTS)) {
+            pause(job);
+        } else if (!isKilledByHardware(job, report) && !outlivesLoss(job, report)) {
             return false;
         }
         workloads.interrupt(
@@ -66,6 +65,30 @@ public record Restarts(
                         + report.message().orElse("its processes were lost"));
         restartIfDue(job);
         return true;
+    }
+
+    /** Delays the next attempt. Until one runs, the lease does not renew. */
+    private void pause(Job job) {
+        job.failureCause = FailureCause.HOST;
+        job.retryS = clock.nowS() + PAUSE_S;
+    }
+
+    /** Counts a loss, if the report is of one, and returns whether the job starts again after it. */
+    private boolean outlivesLoss(Job job, ReportJob report) {
+        if (!isLost(job, report)) {
+            return false;
+        }
+        if (countLoss(job) <= MAX_QUICK_RESTARTS) {
+            return true;
+        }
+        // A service replaces its replica instead.
+        boolean waits = FailureCause.decode(report.message()) == FailureCause.NODE_LOST
+                && leases.get(job.leaseId).renewal != null
+                && job.serviceId == 0;
+        if (waits) {
+            pause(job);
+        }
+        return waits;
     }
 
     private static boolean isFailedByHost(ReportJob report) {
