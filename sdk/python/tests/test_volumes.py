@@ -71,6 +71,14 @@ class VolumesTest(unittest.TestCase):
         self.assertNotIn("4", self.reader.entries(Upload(self.put, base, True).send(self.source, "")))
         self.assertLess(sum(map(len, self.pieces.values())), 12_000)
 
+    def test_a_source_of_outside_links_is_reported_and_never_mirrored(self) -> None:
+        (self.source / "weights").symlink_to("../blobs/1")
+        (self.source / "loop").symlink_to(".")
+        upload = Upload(self.put, {}, False)
+        upload.send(self.source, "")
+        self.assertEqual(upload.outside_links, ["weights"])
+        self.assertRaisesRegex(CalxError, "has no files", Upload(self.put, {}, True).send, self.source, "")
+
     def test_a_download_resumes_inside_a_file(self) -> None:
         content = self.random.randbytes(9 * MIB)
         (self.source / "large").write_bytes(content)

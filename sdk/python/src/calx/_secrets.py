@@ -30,4 +30,7 @@ def run(client: Client, options: argparse.Namespace) -> object:
 def _read_value(name: str) -> str:
     if "=" in name:
         raise CalxError("give only the name; type the value when asked, or pipe it in")
-    return getpass.getpass(f"Value of {name}: ") if sys.stdin.isatty() else re.sub(r"\r?\n\Z", "", sys.stdin.read())
+    if sys.stdin.isatty():
+        return getpass.getpass(f"Value of {name}: ")
+    # The venue rejects the replacement character.
+    return re.sub(r"\r?\n\Z", "", sys.stdin.buffer.read().decode(errors="replace"))

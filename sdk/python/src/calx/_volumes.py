@@ -28,7 +28,7 @@ def add_command(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     volumes = add("volumes", "list your volumes as JSON, or fill, read or delete one")
     volumes("name", nargs="?", help="the volume's name")
     volumes("--delete", help="delete this volume first")
-    volumes("--put", type=Path, metavar="SOURCE", help="the local file or folder to upload")
+    volumes("--put", type=_source, metavar="SOURCE", help="the local file or folder to upload")
     volumes("--get", type=Path, metavar="FOLDER", help="the local folder to download into")
     volumes("--path", default="", help="a file or folder in the volume")
     volumes("--at", type=int, metavar="VERSION", help="the version to read")
@@ -37,6 +37,13 @@ def add_command(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     volumes("--keep", type=int, metavar="COUNT", help="keep this many versions, and delete older ones")
     volumes("--share", action="store_true", help="let your colleagues change and delete it")
     volumes("--private", action="store_true", help="stop sharing it")
+
+
+def _source(text: str) -> Path:
+    """An unset shell variable must not upload the current folder."""
+    if not text:
+        raise argparse.ArgumentTypeError("the source is empty; the current folder is .")
+    return Path(text)
 
 
 def call(client: Client, options: argparse.Namespace) -> None:
@@ -122,6 +129,9 @@ def _put(client: Client, options: argparse.Namespace) -> tuple[object, str]:
         client.send(grid.save_volume(name=name, base_version=version))
         raise CalxError(f"the volume {name} is unchanged: {error}") from error
     saved = client.send(grid.save_volume(name=name, base_version=version, archive=archive))
+    if links := upload.outside_links:
+        note = f"links that lead out of the volume lack their targets: {len(links)}, such as {links[0]!r}"
+        print(note, file=sys.stderr)
     return _report(name, saved["versions"][-1]["version"], upload.files, store, "uploaded")
 
 
@@ -130,6 +140,7 @@ class Upload:
 
     def __init__(self, put: Callable[[bytes], str], base: dict[str, Entry], is_mirror: bool) -> None:
         self.files = 0
+        self.outside_links: list[str] = []
         self._writer = Writer(put, base)
         self._base = base
         self._is_mirror = is_mirror
@@ -145,6 +156,9 @@ class Upload:
             if parent not in self._base:
                 self._writer.add(parent, Entry(FOLDER, _FILE_MODE, int(source.stat().st_mtime)))
         self._add(source.resolve(), top)
+        # An unmounted disk looks like this, and the volume may keep no other version.
+        if self._is_mirror and not top and not self.files:
+            raise CalxError(f"{source} has no files, so --mirror would remove all; use calx volume delete")
         kept = {each: entry for each, entry in self._base.items() if not (self._is_mirror and _is_within(each, top))}
         return self._writer.finish(kept)
 
@@ -157,6 +171,8 @@ class Upload:
             self._require_same_kind(path, kind == FOLDER)
         mode = _FILE_MODE if os.name == "nt" else status.st_mode & 0o777
         entry = Entry(kind, mode, int(status.st_mtime), file.readlink().as_posix() if kind == SYMLINK else "")
+        if kind == SYMLINK and not _stays_inside(entry.link, path.count("/")):
+            self.outside_links.append(path)
         if kind == FILE:
             with file.open("rb") as content:
                 self._writer.add(path, entry, content)
@@ -185,17 +201,21 @@ def download(reader: Reader, entries: dict[str, Entry], top: str, folder: Path) 
         if not parts or parts[0].lower() == _DRAFT:
             continue
         file = _make_folders(folder, parts[:-1]) / parts[-1]
-        link = tarfile.TarInfo()
-        link.linkname = entry.link
         if entry.kind == FILE:
             _write(reader, entry, file, folder / _DRAFT)
         elif entry.kind == FOLDER:
             _make_folders(folder, parts)
-        elif entry.kind == SYMLINK and "\0" not in entry.link and not _leads_out(link, len(parts) - 1):
+        elif entry.kind == SYMLINK and _stays_inside(entry.link, len(parts) - 1):
             file.unlink(missing_ok=True)
             file.symlink_to(entry.link)
         else:
             print(f"skipped, since it is special or leads out of the folder: {path!r}", file=sys.stderr)
+
+
+def _stays_inside(target: str, depth: int) -> bool:
+    link = tarfile.TarInfo()
+    link.linkname = target
+    return "\0" not in target and not _leads_out(link, depth)
 
 
 def _write(reader: Reader, entry: Entry, file: Path, draft: Path) -> None:

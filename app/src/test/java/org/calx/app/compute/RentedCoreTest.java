@@ -97,6 +97,22 @@ class RentedCoreTest extends RentedCoreTestBase {
     }
 
     @Test
+    void aRetryGetsReadOnlyOutputsAndASecretsLinesAreMasked() throws IOException {
+        String file = """
+        resources: {cores: 1, hours: 1}
+        secrets: [KEY]
+        retries: 1
+        outputs: [out]
+        command: test -e out || { mkdir out; echo $KEY > out/file; chmod -R a-w out; exit 1; }; cat out/file
+        """;
+
+        assertThat(run(file, Map.of("KEY", "line-one\nline-two \n"), "KEY"))
+                .as("%s", err)
+                .isZero();
+        assertThat(out.toString(UTF_8)).endsWith("******** ********\n");
+    }
+
+    @Test
     void aSweepRetriesRerunsItsFailureAndIsFetchedAtOnce() throws IOException {
         buyer.call("set_secret", Map.of("variable", "STORED", "value", "hf_stored"), JsonNode.class);
         String file = """

@@ -90,6 +90,16 @@ class StoredSecretsTest extends InstanceTestBase {
     }
 
     @Test
+    void aValueLosesItsByteOrderMarkAndMustBeText() {
+        set(ANN, Character.toString(0xfeff) + "hf_ann", false);
+        for (int notText : List.of(0, 0xfffd)) {
+            assertThatThrownBy(() -> set(ANN, "key" + Character.toString(notText), false))
+                    .hasMessageContaining("base64");
+        }
+        assertThat(run(ANN)).isEqualTo("hf_ann");
+    }
+
+    @Test
     void anInstanceTakesTheCurrentValueAndNeverThatOfAColleagueWhoStartsIt() {
         set(ANN, "hf_old", false);
         set(BEN, "hf_ben", false);

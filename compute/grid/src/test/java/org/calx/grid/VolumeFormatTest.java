@@ -3,6 +3,8 @@ package org.calx.grid;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,9 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
+import org.calx.grid.client.internal.versions.Chunk;
 import org.calx.grid.client.internal.versions.FileEntry;
 import org.calx.grid.client.internal.versions.FormatException;
 import org.calx.grid.client.internal.versions.PieceReader;
@@ -144,6 +149,22 @@ class VolumeFormatTest {
             accepted += isAccepted(marker, stored, marker, "-hello".getBytes(UTF_8)) ? 1 : 0;
         }
         assertThat(accepted).isStrictlyBetween(0, SAMPLES);
+    }
+
+    @Test
+    void aSmallVersionCannotCauseUnboundedWork() {
+        IntFunction<Piece> piece = number -> new Piece("piece " + number, Pieces.MAX_BYTES);
+
+        assertThatNoException().isThrownBy(fileOf(number -> Chunk.whole(piece.apply(number)))::requireBoundedWork);
+        assertThatThrownBy(fileOf(_ -> Chunk.whole(piece.apply(0)))::requireBoundedWork)
+                .isInstanceOf(FormatException.class);
+        assertThatThrownBy(fileOf(number -> new Chunk("", piece.apply(number % 2), 0, 1))::requireBoundedWork)
+                .isInstanceOf(FormatException.class);
+    }
+
+    private static Version fileOf(IntFunction<Chunk> chunk) {
+        List<Chunk> chunks = IntStream.range(0, 10_000).mapToObj(chunk).toList();
+        return new Version(Map.of("file", new FileEntry("file", FileEntry.FILE, 0, 0, "", chunks)));
     }
 
     private byte[] damaged(byte[] sample) {

@@ -23,12 +23,17 @@ import java.util.stream.Stream;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Tasks.Ticket;
+import org.calx.grid.api.Tasks.VolumeName;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Storage.StorageView;
+import org.calx.grid.api.internal.Versioning.OpenedVolume;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.cli.internal.VolumeCommands;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
+import org.calx.grid.client.internal.versions.FileEntry;
+import org.calx.grid.client.internal.versions.Version;
+import org.calx.grid.client.internal.versions.VersionWriter;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Digests;
 import org.calx.model.ApiKey;
@@ -46,6 +51,7 @@ class VolumeVersionsTest {
     private static final int MIB = 1 << 20;
     private static final String SECRET = Digests.hex("cluster-1");
     private static final Caller OWNER = Caller.account(ALICE, "key");
+    private static final String JOB = "resources: {model: H100, gpus: 1, hours: 1}\ncommand: train\n";
     private static final String WRITER = "volumes: {data: data}";
     private static final String READER = "volumes: {data: {name: data, read_only: true}}";
 
@@ -163,11 +169,65 @@ class VolumeVersionsTest {
         Files.createSymbolicLink(home.resolve("in/sub/up"), Path.of("../../in"));
         Files.createSymbolicLink(home.resolve("in/near"), Path.of("sub/file"));
         put(false);
+        assertThat(out.toString(UTF_8)).contains("lack their targets: 1, such as sub/up");
         assertThat(get(null).resolve("near")).isSymbolicLink();
         assertThat(home.resolve("out/sub/up")).doesNotExist();
 
         Files.createSymbolicLink(home.resolve("out/sub"), Files.move(home.resolve("out/sub"), home.resolve("far")));
         assertThatThrownBy(() -> get(null)).hasMessageContaining("is a link");
+    }
+
+    @Test
+    void anUploadEndsWithItsVolumeAndLeavesNothing() {
+        String ticket = market.as(OWNER)
+                .call("private/grid.open_volume", Map.of("name", "data", "use", "put"), OpenedVolume.class)
+                .ticket();
+        market.call(ALICE, "delete_volume", new VolumeName("data"), String.class);
+
+        assertThat(exchange("pieces/" + Digests.hex("late"), ticket, "late".getBytes(UTF_8))
+                        .status())
+                .isEqualTo(410);
+        assertThat(storedBytes()).isZero();
+    }
+
+    @Test
+    void anUnmountedDiskOrAnUnsetVariableReplacesNothing() throws IOException {
+        byte[] content = write("a", 100);
+        put(false);
+        Files.delete(home.resolve("in/a"));
+
+        assertThatThrownBy(() -> put(true)).hasMessageContaining("has no files");
+        assertThatThrownBy(() -> commands().put(Path.of(""), "", true)).hasMessageContaining("source is empty");
+        assertThat(get(null).resolve("a")).hasBinaryContent(content);
+    }
+
+    @Test
+    void aReadersQuoteSaysThatItsVolumeIsUnfinished() throws IOException {
+        long writer = run(WRITER);
+        assertThat(readerNotes()).anyMatch(note -> note.contains("data is still empty"));
+        saveEmptyFiles(writer, "a");
+        assertThat(readerNotes()).anyMatch(note -> note.contains("job " + writer + " is still writing"));
+    }
+
+    @Test
+    void aDownloadThatLeavesOutAFileFailsAfterTheOthers() throws IOException {
+        saveEmptyFiles(run(WRITER), "café", "z");
+
+        assertThatThrownBy(() -> get(null)).hasMessageContaining("but 1 whose names are not valid");
+        assertThat(home.resolve("out/z")).exists();
+    }
+
+    private void saveEmptyFiles(long jobId, String... latin1Paths) throws IOException {
+        List<FileEntry> files = Stream.of(latin1Paths)
+                .map(path -> new FileEntry(path, FileEntry.FILE, 0, 0, "", List.of()))
+                .toList();
+        move(jobId, Optional.of(new VersionWriter(agent(jobId), Version.EMPTY).finish(files)));
+    }
+
+    private List<String> readerNotes() {
+        return market.as(OWNER)
+                .call("private/grid.plan_batch", Map.of("file", JOB + READER), Batching.BatchPlan.class)
+                .notes();
     }
 
     private byte[] write(String path, int bytes) throws IOException {
@@ -214,7 +274,7 @@ class VolumeVersionsTest {
     }
 
     private long run(String volumes) {
-        String file = "resources: {model: H100, gpus: 1, hours: 1}\ncommand: train\n" + volumes;
+        String file = JOB + volumes;
         long jobId = market.as(OWNER)
                 .call("private/grid.run_job", Map.of("request_id", volumes, "file", file), JobView.class)
                 .jobId();

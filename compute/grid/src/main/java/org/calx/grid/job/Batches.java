@@ -73,6 +73,9 @@ public record Batches(TaskRunner runner) {
         Optional<String> busy = busyVolume(accountId, request);
         List<String> notes = new ArrayList<>(request.notes());
         busy.ifPresent(reason -> notes.add("it waits, at no cost: " + reason));
+        Volumes volumes = new Volumes(grid(), runner.files());
+        first.mounts().readOnly().stream().sorted().forEach(name -> volumes.readerNote(accountId, name)
+                .ifPresent(notes::add));
         boolean isQueued = batch.mayWait() || busy.isPresent() || request.isAlwaysQueued();
         if (request.wish().leaseId() != 0) {
             boolean takesTar = runner.requireFit(accountId, request.wish().leaseId(), needs, nodes)

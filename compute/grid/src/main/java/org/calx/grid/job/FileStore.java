@@ -3,6 +3,7 @@ package org.calx.grid.job;
 import static java.net.HttpURLConnection.HTTP_BAD_REQUEST;
 import static java.net.HttpURLConnection.HTTP_ENTITY_TOO_LARGE;
 import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_GONE;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
@@ -27,7 +28,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,14 +76,12 @@ public final class FileStore implements DataHandler {
     final FileShares shares;
     final KeptArchives archives;
     final TarViews tarViews;
+    final OpenSpaces openSpaces = new OpenSpaces();
 
     private final OwnedStorage storage;
 
     private final Tickets tickets;
     private final Slots transfers;
-
-    /** Accounts whose tickets are void. Memory is enough, since no ticket outlives the process. */
-    private final Set<Integer> erased = ConcurrentHashMap.newKeySet();
 
     /** @param root created with the first upload @param limitBytes for each account */
     public FileStore(Path root, long limitBytes, Tickets tickets) {
@@ -120,6 +118,7 @@ public final class FileStore implements DataHandler {
     }
 
     String ticket(int accountId, String space, boolean mayWrite, String keyId) {
+        openSpaces.onTicket(new Space(accountId, space));
         return tickets.issue(new Tickets.Grant(accountId, space, mayWrite, keyId));
     }
 
@@ -129,7 +128,7 @@ public final class FileStore implements DataHandler {
         Tickets.Grant grant =
                 tickets.read(ticket).filter(found -> found.mayWrite() || !isPut).orElse(null);
         Matcher parts = PATH.matcher(path);
-        if (grant == null || erased.contains(grant.accountId())) {
+        if (grant == null || openSpaces.isErased(grant.accountId())) {
             return Reply.of(HTTP_FORBIDDEN, "the ticket has expired, or does not allow this");
         }
         if (!parts.matches()) {
@@ -139,7 +138,9 @@ public final class FileStore implements DataHandler {
         String name = parts.group(2);
         try {
             if (isPut) {
-                return transfer(grant, space, name, body);
+                return openSpaces.isGone(space)
+                        ? Reply.of(HTTP_GONE, "the volume has been deleted")
+                        : transfer(grant, space, name, body);
             }
             boolean isProbe = "has".equals(parts.group(1));
             if (isProbe && archives.isBad(space, name)) {
@@ -243,13 +244,13 @@ public final class FileStore implements DataHandler {
         }
     }
 
-    /** @return false if the piece is there already, or its account was erased meanwhile */
+    /** @return false if the piece is there already, or its space has gone meanwhile */
     private boolean commit(Space space, String name, Path next) throws IOException {
         if (archives.isBad(space, name)) {
             delete(space, piece -> piece.name().equals(name), 1);
         }
-        // The account is checked afterwards, since it may be erased during the upload.
-        return storage.add(space, name, next) && !(erased.contains(space.accountId()) && storage.delete(space, name));
+        // The space is checked afterwards, since it may be deleted during the upload.
+        return storage.add(space, name, next) && !(openSpaces.isGone(space) && storage.delete(space, name));
     }
 
     private Map<Integer, Map<String, Long>> scan() {
@@ -334,7 +335,7 @@ public final class FileStore implements DataHandler {
 
     /** Deletes all files of an account. */
     public void erase(int accountId) {
-        erased.add(accountId);
+        openSpaces.onErased(accountId);
         tidy(() -> storage.spaces().stream()
                 .filter(space -> space.accountId() == accountId)
                 .forEach(space -> retain(accountId, space.name(), Set.of())));
@@ -346,7 +347,7 @@ public final class FileStore implements DataHandler {
         tidy(tarViews::prune);
         tidy(() -> storage.spaces()
                 .forEach(space -> tidy(() -> {
-                    if (erased.contains(space.accountId())) {
+                    if (openSpaces.isErased(space.accountId())) {
                         retain(space.accountId(), space.name(), Set.of());
                     } else if (FOLDERS.equals(space.name())) {
                         long beforeMs = shares.isOverQuota(space.accountId())

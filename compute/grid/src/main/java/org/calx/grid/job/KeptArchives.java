@@ -1,6 +1,7 @@
 package org.calx.grid.job;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +24,16 @@ final class KeptArchives {
     /** The index of an archive of about 100 GiB. Full pieces are not read in the search for one. */
     private static final int MAX_INDEX_BYTES = 1 << 20;
 
+    /** About 12 MiB of memory. */
+    private static final int MAX_REMEMBERED_PIECES = 100_000;
+
     private final PieceStorage storage;
     private final Map<Space, Reading> damaged = new ConcurrentHashMap<>();
+
+    /** The indexes of older versions. Otherwise each save would hold up the service for one request to S3 a version. */
+    private final Map<String, Reading> olderVersions = new HashMap<>();
+
+    private int rememberedPieces;
 
     /**
      * What was found of an archive.
@@ -95,7 +104,7 @@ final class KeptArchives {
     Optional<Set<String>> namesIfWhole(Space space, List<String> archives) {
         Set<String> names = new HashSet<>();
         for (String archive : archives.reversed()) {
-            Reading reading = read(space, archive);
+            Reading reading = names.isEmpty() ? read(space, archive) : readOlder(space, archive, names);
             if (!reading.isWhole()) {
                 // Outputs of which nothing is left have expired.
                 if (!space.name().startsWith(FileStore.OUTPUTS)
@@ -107,6 +116,27 @@ final class KeptArchives {
             names.addAll(reading.names());
         }
         return Optional.of(names);
+    }
+
+    /** Checks an older version, except for the pieces that newer ones have been found to have. */
+    private synchronized Reading readOlder(Space space, String archive, Set<String> foundNames) {
+        Reading known = olderVersions.get(archive);
+        if (known != null && storage.bytes(space, archive) > 0) {
+            List<Piece> unchecked = known.pieces().stream()
+                    .filter(piece -> !foundNames.contains(piece.sha256()))
+                    .toList();
+            return new Reading(archive, known.pieces(), badNames(space, unchecked));
+        }
+        Reading reading = read(space, archive);
+        if (reading.isWhole()) {
+            if (rememberedPieces > MAX_REMEMBERED_PIECES) {
+                olderVersions.clear();
+                rememberedPieces = 0;
+            }
+            olderVersions.put(archive, reading);
+            rememberedPieces += reading.pieces().size();
+        }
+        return reading;
     }
 
     void forget(Space space) {

@@ -112,7 +112,8 @@ final class TarViews {
                 throw new UncheckedIOException(e);
             }
         });
-        return new VersionTar(Version.read(key.archive, reader), reader, (long) firstPiece * Pieces.MAX_BYTES);
+        Version version = Version.read(key.archive, reader).requireBoundedWork();
+        return new VersionTar(version, reader, (long) firstPiece * Pieces.MAX_BYTES);
     }
 
     /** Returns the index or a piece of one of a space's tar archives. */

@@ -109,6 +109,17 @@ public record Volumes(Grid grid, FileStore files) {
         }
     }
 
+    /** Warns a new reader of an existing volume if it would get no files, or unfinished ones. */
+    Optional<String> readerNote(int accountId, String name) {
+        Volume volume = require(accountId, name);
+        if (volume.archive() == null) {
+            return Optional.of("the volume " + name + " is still empty, and a reader does not wait for its files");
+        }
+        return Optional.of("job " + volume.jobId() + " is still writing the volume " + name
+                        + ", and a reader gets its last save")
+                .filter(_ -> isInUse(volume));
+    }
+
     /** Rejects a caller whose job would overwrite a colleague's volume. Timed work was checked when it was ordered. */
     void requireWritable(int accountId, String name) {
         if (of(accountId).containsKey(name) && versions().read(accountId, name).ownerId != null) {
@@ -277,7 +288,10 @@ public record Volumes(Grid grid, FileStore files) {
         grid.changed(grid.account(accountId)).volumes.remove(name);
         grid.account(accountId).volumeFirstJobs.remove(name);
         grid.account(accountId).volumeHistories.remove(name);
-        grid.sql().afterCommit(() -> files.retain(accountId, FileStore.VOLUME + name, Set.of()));
+        grid.sql().afterCommit(() -> {
+            files.openSpaces.onDeleted(new PieceStorage.Space(accountId, FileStore.VOLUME + name));
+            files.retain(accountId, FileStore.VOLUME + name, Set.of());
+        });
     }
 
     /** An account's volumes whose contents the storage lacks. */

@@ -6,10 +6,14 @@ import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.calx.app.UserError;
 import org.calx.grid.api.GridErrors;
 import org.calx.service.method.ApiException;
@@ -21,6 +25,9 @@ import org.calx.support.internal.keys.StoreCipher;
 public final class JobSecrets {
     /** Masking a shorter value would garble ordinary output. */
     private static final int MIN_MASKED_BYTES = 6;
+
+    /** Each costs a search of the output. An RSA key of 4,096 bits has 52. */
+    private static final int MAX_MASKED_LINES = 128;
 
     private final Supplier<Path> keyFile;
     private final StoreCipher cipher;
@@ -94,11 +101,25 @@ public final class JobSecrets {
     /** Output with a star for each byte of a secret. */
     public byte[] mask(Job job, byte[] output) {
         String text = new String(output, StandardCharsets.ISO_8859_1);
-        for (String secret : open(job).orElse(Map.of()).values()) {
+        for (String secret : maskedTexts(open(job).orElse(Map.of()).values())) {
             String bytes = new String(secret.getBytes(UTF_8), StandardCharsets.ISO_8859_1);
             text = bytes.length() < MIN_MASKED_BYTES ? text : text.replace(bytes, "*".repeat(bytes.length()));
         }
         return text.getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** The values, longest first since one may contain another, and then their lines, which programs indent or join. */
+    private static List<String> maskedTexts(Collection<String> values) {
+        Comparator<String> longestFirst =
+                Comparator.comparingInt(String::length).reversed();
+        Stream<String> lines = values.stream()
+                .flatMap(String::lines)
+                .map(String::strip)
+                .sorted(longestFirst)
+                .limit(MAX_MASKED_LINES);
+        return Stream.concat(values.stream().sorted(longestFirst), lines)
+                .distinct()
+                .toList();
     }
 
     /** The key, which the first call reads or creates. */

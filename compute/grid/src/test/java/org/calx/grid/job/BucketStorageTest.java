@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.client.Archives;
@@ -81,6 +82,22 @@ class BucketStorageTest {
         server.deny(_ -> false);
         assertThat(store.pieces(ALICE, SPACE, id)).isPresent();
         assertThat(store.problem()).isEmpty();
+    }
+
+    @Test
+    void tidyingFetchesAnOlderVersionsIndexOnce() throws IOException {
+        FileStore store = onHost("a");
+        List<String> kept = List.of(upload(store, WEIGHTS), upload(store, new byte[] {4}));
+        store.retainArchives(ALICE, SPACE, kept);
+        String leftover = upload(store, new byte[] {5});
+
+        server.deny(request -> request.contains(kept.getFirst()));
+        store.retainArchives(ALICE, SPACE, kept);
+
+        assertThat(store.pieces(ALICE, SPACE, leftover)).isEmpty();
+        assertThatThrownBy(() -> store.pieces(ALICE, SPACE, kept.getFirst())).isInstanceOf(ApiException.class);
+        server.deny(_ -> false);
+        assertThat(store.pieces(ALICE, SPACE, kept.getFirst())).isPresent();
     }
 
     @Test

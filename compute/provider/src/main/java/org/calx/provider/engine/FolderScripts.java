@@ -17,10 +17,18 @@ final class FolderScripts {
               done
               [ $count -le 10 ] || echo "calx: and so for $((count - 10)) more files" >&2
             }
+            # Only root can replace the files of a read-only folder, such as those of Go's module cache.
+            unlock() { find "./$1" -type d ! -perm -200 -exec chmod u+w {} + 2>/dev/null || :; }
+            restore_checkpoint() {
+              [ -f "$job/checkpoint.tar" ] || return 0
+              [ ! -f "$job/outputs" ] || while IFS= read -r path; do unlock "$path"; done <"$job/outputs"
+              tar -xof "$job/checkpoint.tar"
+            }
             restore_volumes() {
               [ -f "$job/volumes" ] || return 0
               while read -r name path; do
                 if [ -f "$job/volume-$name.tar" ] && [ -e "./$path" ]; then
+                  unlock "$path"
                   saved=.calx-volumes/$path/.saved
                   if [ -f "$saved" ]; then find "./$path" ! -type d -newer "$saved"; else find "./$path" ! -type d; fi |
                     keep && rm -rf "./$path" || return

@@ -45,7 +45,7 @@ final class Scripts {
                 [ -L "./$path" ] || [ ! -e "./$path" ] || { echo "the input $path is in the working folder already" >&2; return 1; }
                 mkdir -p "$(dirname "./$path")" && ln -sfn "$job/s3/$name" "./$path" || return
               done <"$job/inputs" || return
-              [ ! -f "$job/checkpoint.tar" ] || tar -xof "$job/checkpoint.tar" || return
+              restore_checkpoint || return
               [ ! -d "$job/s3/checkpoint" ] || cp -R "$job/s3/checkpoint/." . || return
               [ ! -f "$job/outputs" ] || cat "$job/attempt" >.calx-restored
             }

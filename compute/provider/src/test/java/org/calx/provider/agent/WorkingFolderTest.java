@@ -171,6 +171,14 @@ class WorkingFolderTest extends AgentTestBase {
     }
 
     @Test
+    void aVolumeWithAReadOnlyFolderIsRestoredOverItsEarlierCopy() throws IOException {
+        run("volumes: {v: cache}\ncommand: mkdir v/module; echo saved > v/module/file; chmod -R a-w v/module");
+
+        assertThat(run("volumes: {v: cache}\ncommand: cat v/module/file; stat -c %a v/module | cut -c1"))
+                .isEqualTo("saved\n5\n");
+    }
+
+    @Test
     void aRunningJobsCheckpointIsSavedUnlessItIsHalfWritten() throws IOException {
         JobView job = start("""
                 command: |

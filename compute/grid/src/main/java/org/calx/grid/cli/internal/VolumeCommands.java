@@ -114,6 +114,9 @@ public final class VolumeCommands {
      * @param isMirror whether files at that path go if the source lacks them
      */
     public void put(Path source, String path, boolean isMirror) {
+        if (source.toString().isEmpty()) {
+            throw new UserError(ExitCode.USAGE, "the source is empty; the current folder is .");
+        }
         if (!Files.isRegularFile(source) && !Files.isDirectory(source)) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file or folder " + source);
         }
@@ -125,6 +128,13 @@ public final class VolumeCommands {
             Archives archives = archives(VolumeUse.PUT, Optional.empty());
             VolumeUpload upload = new VolumeUpload(archives, base, isMirror);
             VolumeDetails saved = save(opened, Optional.of(upload.send(source, top, path.endsWith("/"))));
+            List<String> links = upload.outsideLinks();
+            if (!links.isEmpty()) {
+                terminal.err()
+                        .printf(
+                                "links that lead out of the volume lack their targets: %d, such as %s%n",
+                                links.size(), Texts.line(links.getFirst()));
+            }
             report(saved.versions().getLast().version(), upload.files(), "uploaded");
         } catch (IOException | FormatException e) {
             throw failure("upload to", e);

@@ -39,16 +39,23 @@ record VolumeDownload(PieceReader reader, Path folder, PrintStream notes) {
         version.entries().values().stream()
                 .filter(entry -> entry.type() != FileEntry.FILE)
                 .forEach(entries::add);
+        List<String> unwritten = new ArrayList<>();
         for (FileEntry entry : entries) {
             String path = FileEntry.decode(FileEntry.normalize(entry.path().substring(base.length())));
-            if (!path.isEmpty() && !write(entry, path)) {
+            if (!isPlain(path)) {
+                unwritten.add(path);
+            } else if (!path.isEmpty() && !write(entry, path)) {
                 notes.println("skipped, since it is special or leads out of the folder: " + Texts.line(path));
             }
+        }
+        if (!unwritten.isEmpty()) {
+            throw new IOException("all files have arrived but %d whose names are not valid here, such as %s"
+                    .formatted(unwritten.size(), unwritten.getFirst()));
         }
     }
 
     private boolean write(FileEntry entry, String path) throws IOException {
-        if (!isPlain(path) || DRAFT.equalsIgnoreCase(path.split("/")[0])) {
+        if (DRAFT.equalsIgnoreCase(path.split("/")[0])) {
             return false;
         }
         createFolders(entry.type() == FileEntry.FOLDER ? path : FileEntry.parentOf(path));
@@ -72,7 +79,7 @@ record VolumeDownload(PieceReader reader, Path folder, PrintStream notes) {
     }
 
     /** A link may go up only at its start. After a name, which may be a link too, two dots could lead anywhere. */
-    private static boolean staysInside(String link, int depth) {
+    static boolean staysInside(String link, int depth) {
         List<String> parts = List.of(link.split("/", -1));
         int ups = Collections.frequency(parts, "..");
         return isPlain(link) && !parts.getFirst().isEmpty() && ups <= depth && parts.lastIndexOf("..") == ups - 1;

@@ -8,6 +8,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.internal.versions.FileEntry;
@@ -20,12 +22,18 @@ final class VolumeUpload {
     private final VersionWriter writer;
     private final Version base;
     private final boolean isMirror;
+    private final List<String> outsideLinks = new ArrayList<>();
     private long files;
 
     VolumeUpload(Archives archives, Version base, boolean isMirror) {
         writer = new VersionWriter(archives, base);
         this.base = base;
         this.isMirror = isMirror;
+    }
+
+    /** The paths of the links whose targets are not in the volume. */
+    List<String> outsideLinks() {
+        return outsideLinks;
     }
 
     long files() {
@@ -47,6 +55,10 @@ final class VolumeUpload {
             }
         }
         add(source.toRealPath(), top);
+        // An unmounted disk looks like this, and the volume may keep no other version.
+        if (isMirror && top.isEmpty() && files == 0) {
+            throw new IOException(source + " has no files, so --mirror would remove all; use calx volume delete");
+        }
         return writer.finish(base.entries().values().stream()
                 .filter(entry -> !isMirror || !entry.isWithin(top))
                 .toList());
@@ -63,6 +75,9 @@ final class VolumeUpload {
         String link = status.isSymbolicLink()
                 ? Files.readSymbolicLink(file).toString().replace(File.separatorChar, '/')
                 : null;
+        if (link != null && !VolumeDownload.staysInside(link, path.split("/").length - 1)) {
+            outsideLinks.add(FileEntry.decode(path));
+        }
         FileEntry entry = LocalFiles.entry(path, file, status, link);
         if (status.isRegularFile()) {
             try (InputStream content = Files.newInputStream(file)) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.internal.secrets.SecretApi;
 import org.calx.grid.api.internal.secrets.SecretApi.SecretName;
@@ -35,6 +36,9 @@ record SecretMethods(
     private static final String KIND = "secret";
     private static final String DELETED = "secret_deleted";
     private static final int ID_BYTES = 12;
+
+    /** NUL, and what decoders make of bytes that are not UTF-8. */
+    private static final Pattern NOT_TEXT = Pattern.compile("[\\x00\\x{FFFD}\\p{Cs}]");
 
     /** An account costs nothing, and its secrets stay in memory. */
     private static final int MAX_SEALED_CHARS = 64_000;
@@ -94,8 +98,10 @@ record SecretMethods(
         if (!variable.matches("[A-Za-z_]\\w*")) {
             throw ApiException.invalid("variable", "must be letters, digits and underscores, such as HF_TOKEN");
         }
-        if (request.value().indexOf(0) >= 0) {
-            throw ApiException.invalid("value", "must not contain a NUL character");
+        // Windows starts files and pipes with a byte order mark.
+        String value = request.value().replaceFirst("^\\x{FEFF}", "");
+        if (value.isEmpty() || NOT_TEXT.matcher(value).find()) {
+            throw ApiException.invalid("value", "must be UTF-8 text without NUL; encode other data with base64");
         }
         int accountId = caller.accountId();
         Optional<StoredSecret> old = findToChange(accountId, request.name());
@@ -106,7 +112,7 @@ record SecretMethods(
                 ownerId(accountId, request.name()),
                 secrets.actor().userOf(accountId),
                 clock.nowS(),
-                secrets.cipher().seal(JobSecrets.purpose(account), Map.of(variable, request.value())));
+                secrets.cipher().seal(JobSecrets.purpose(account), Map.of(variable, value)));
         List<StoredSecret> all = new ArrayList<>(account.secrets.values());
         old.ifPresent(all::remove);
         all.add(secret);

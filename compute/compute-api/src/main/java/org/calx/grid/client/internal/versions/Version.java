@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.grid.protocol.Pieces.Piece;
@@ -22,6 +24,8 @@ public record Version(Map<String, FileEntry> entries) {
 
     static final String MARKER_TEXT = "calx volume 1\n";
 
+    private static final long FREE_WORK_BYTES = 16L << 30;
+    private static final int MAX_WORK_PER_STORED_BYTE = 16;
     private static final Piece MARKER = Piece.of(MARKER_TEXT.getBytes(UTF_8));
 
     /** Returns whether an index is that of a version that is stored by file. */
@@ -63,6 +67,29 @@ public record Version(Map<String, FileEntry> entries) {
                                 : file.chunks().getFirst().piece().sha256())
                         .thenComparingInt(file -> file.chunks().size()))
                 .toList();
+    }
+
+    /**
+     * Rejects a version whose files take far more work to read than it stores. A short manifest can repeat a piece, or
+     * alternate between two, a million times.
+     */
+    public Version requireBoundedWork() {
+        Set<Piece> stored = new HashSet<>();
+        Piece last = null;
+        long workBytes = 0;
+        for (FileEntry file : filesByPiece()) {
+            for (Chunk chunk : file.chunks()) {
+                workBytes += chunk.bytes()
+                        + (chunk.piece().equals(last) ? 0 : chunk.piece().bytes());
+                last = chunk.piece();
+                stored.add(last);
+            }
+        }
+        long storedBytes = stored.stream().mapToLong(Piece::bytes).sum();
+        FormatException.require(
+                workBytes <= FREE_WORK_BYTES + MAX_WORK_PER_STORED_BYTE * storedBytes,
+                "the version repeats its contents too often");
+        return this;
     }
 
     /** Returns the entries that a newer state lacks, except where a file or link has replaced their folder. */
