@@ -7,9 +7,13 @@ import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.Market.h100;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.protocol.Usage.Interval;
+import org.calx.service.internal.recovery.CashCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -47,6 +51,25 @@ class LostReleasesTest extends LossTestBase {
         decide("book");
 
         assertThat(market.lease(ALICE, 1).state()).isEqualTo(LeaseState.ENDED);
+    }
+
+    @Test
+    void aSettledLeasesRefundWhosePaymentIsLostIsPaidOnce() {
+        market.rent(ALICE, h100(8, 2, Tier.STANDARD));
+        market.settle();
+        market.allow(SELLER, 0);
+        cluster.report(List.of(new Interval(1, "n1", startS, startS + HOUR, 0, Optional.empty())), List.of());
+        rounds();
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-38.08");
+
+        market.allow(SELLER, 1_000);
+        restore(archived(SELLER, CashCommand.HELD, 19_040_000), archived(SELLER, ALICE, 19_040_000));
+        decide("book");
+        market.pass(HOUR);
+        rounds();
+
+        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
+        assertThat(items()).isEmpty();
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.model.RejectReason;
@@ -284,6 +285,13 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
     /** What is owed and has been rejected, also while it is being sent again. */
     public List<Payment> stuck(Transaction sql) {
         return select(sql, "retry_s > 0 ORDER BY retry_s, id");
+    }
+
+    /** Whether a claim for a subject's number may still lead to a payment. Internal: not a supported API. */
+    public boolean isCollecting(Transaction sql, long subjectId) {
+        return Stream.of(stuck(sql), select(sql, "state = 'SENT'"), select(sql, "unread = ?", true))
+                .flatMap(List::stream)
+                .anyMatch(each -> each.subject().id() == subjectId && each.step() == Payment.Step.CLAIM);
     }
 
     /** Stops repeating a rejected claim, unless an answer is still to come or to be taken. Returns whether it has stopped. */

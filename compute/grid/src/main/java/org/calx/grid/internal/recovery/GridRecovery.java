@@ -212,9 +212,11 @@ public final class GridRecovery implements DealHooks {
                 .toString();
     }
 
+    /** A deal that is over still pays while one of its debts is being collected. */
     @Override
     public boolean isOpen(Transaction sql, String key) {
-        return openDeals(key).findAny().isPresent();
+        return openDeals(key).findAny().isPresent()
+                || settlement.journal.payments().isCollecting(sql, DealHooks.number(key));
     }
 
     /** Returns the open deal of a key, or each one that a bare number may stand for. */
