@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.IntStream;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
@@ -146,12 +147,16 @@ final class Holdings {
             if (awaitsClearing) {
                 return false;
             }
+            boolean keepsNodes = held != null && nodes(held.usable).equals(nodes(wanted.usable));
             try {
+                if (keepsNodes) {
+                    shrinkFirst(held, wanted);
+                }
                 engine.hold(wanted.lease, wanted.usable);
             } catch (ToolException e) {
-                boolean isChanging = held == null
-                        ? draws.draws().stream().anyMatch(draw -> draw.workloadLeaseId() == leaseId)
-                        : nodes(held.usable).equals(nodes(wanted.usable)) && !held.usable.equals(wanted.usable);
+                boolean isChanging = keepsNodes
+                        ? !held.usable.equals(wanted.usable)
+                        : draws.draws().stream().anyMatch(draw -> draw.workloadLeaseId() == leaseId);
                 if (isChanging && nowS - changingSinceS.computeIfAbsent(leaseId, _ -> nowS) < MAX_CHANGE_S) {
                     return false;
                 }
@@ -163,6 +168,20 @@ final class Holdings {
         }
         changingSinceS.remove(leaseId);
         return true;
+    }
+
+    /** When a workload moves between two nodes of its lender, each of the two would otherwise wait for the other's units. */
+    private void shrinkFirst(Held held, Held wanted) {
+        List<Slot> kept = IntStream.range(0, held.usable.size())
+                .mapToObj(at ->
+                        held.usable.get(at).units() < wanted.usable.get(at).units()
+                                ? held.usable.get(at)
+                                : wanted.usable.get(at))
+                .toList();
+        if (!kept.equals(held.usable) && !kept.equals(wanted.usable)) {
+            engine.hold(wanted.lease, kept);
+            confirmed.put(wanted.lease.leaseId(), new Held(wanted.lease, kept));
+        }
     }
 
     private static List<String> nodes(List<Slot> slots) {
