@@ -259,8 +259,12 @@ class LostLeasesTest extends LossTestBase {
 
     /** Bob has bought the first 10 of the rent, as the finance service would report it. */
     private void sellRent() {
+        sellRent(BOB);
+    }
+
+    private void sellRent(int investorId) {
         GridService service = (GridService) market.grid.service;
-        RentSale sale = new RentSale(1, 1, SELLER, BOB, 0, 10_000_000, 0, true, true, List.of());
+        RentSale sale = new RentSale(1, 1, SELLER, investorId, 0, 10_000_000, 0, true, true, List.of());
         service.grid.transact(() -> new LeaseFacts(service.grid, service.bills).sync(List.of(sale)));
     }
 
@@ -276,6 +280,23 @@ class LostLeasesTest extends LossTestBase {
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
         assertThat(market.gain(SELLER)).isEqualByComparingTo(providers);
         assertThat(market.gain(BOB)).isEqualByComparingTo(investors);
+        assertThat(market.grid.runtime.problems()).isEmpty();
+    }
+
+    @Test
+    void aLostLeaseIsBilledInFullIfItsBuyerHadBoughtItsRent() throws IOException {
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+            sellRent(ALICE);
+            market.settle();
+        });
+        report(cluster, "a", 1);
+
+        meterAndBook();
+
+        assertThat(market.billed(ALICE)).isEqualByComparingTo("19.04");
+        assertThat(market.held(ALICE)).isZero();
+        assertThat(items()).isEmpty();
         assertThat(market.grid.runtime.problems()).isEmpty();
     }
 

@@ -3,10 +3,12 @@ package org.calx.grid.internal.recovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.internal.lost.LostLease;
 import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.internal.state.CardCredit;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Tenancies;
@@ -30,6 +32,9 @@ record LostRent(
         CardCredit cardCredit,
         Settlement settlement,
         LostLeases lostLeases) {
+    private static final Set<String> CHARGE_TYPES =
+            Set.of(GridEntryType.USAGE.word(), GridEntryType.RELEASE_FEE.word());
+
     /**
      * Pays the delivered hours from the lease's lost holds, and returns the rest. Its item stays open if that cash cannot be told from other cash.
      *
@@ -45,8 +50,9 @@ record LostRent(
                 .filter(move -> move.cash().accountId() == lost.terms.buyer()
                         || cardCredit.isCardAccount(move.cash().accountId()))
                 .toList();
-        List<LostMove> own = new ArrayList<>(
-                rent.stream().filter(move -> !isPayment(move.cash())).toList());
+        List<LostMove> own = new ArrayList<>(rent.stream()
+                .filter(move -> !isPayment(move.cash()) && !isBuyersSoldRent(lost, move))
+                .toList());
         long heldMicros = own.stream()
                 .map(LostMove::cash)
                 .mapToLong(cash -> cash.isHold() ? cash.micros() : -cash.micros())
@@ -77,6 +83,16 @@ record LostRent(
 
     private static boolean isPayment(CashCommand cash) {
         return !cash.isHold() && !cash.isRelease();
+    }
+
+    /** A buyer who has bought its provider's rent pays that to itself. The log shows a release, but the hours still cost that cash. */
+    private static boolean isBuyersSoldRent(LostLease lost, LostMove move) {
+        return move.cash().isRelease()
+                && move.cash().accountId() == lost.terms.buyer()
+                && lost.terms.buyer() != lost.terms.payee()
+                && move.entry()
+                        .filter(entry -> CHARGE_TYPES.contains(entry.type()))
+                        .isPresent();
     }
 
     /** Whether one account has paid, and the log explains each of its holds. */
