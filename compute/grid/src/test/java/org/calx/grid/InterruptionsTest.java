@@ -24,6 +24,7 @@ import org.calx.grid.state.Amounts;
 import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.service.method.ApiJson;
+import org.calx.support.internal.due.DueWork;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,9 @@ class InterruptionsTest extends RelayTestBase {
     private static final long DAY = 24 * HOUR;
     private static final long STEP_S = HOUR / 4;
     private static final int MAX_JOBS = 30;
+    /** A real connection cannot keep up with the jumps of the clock, so no check is due or late within hours. */
+    private static final String RARE_PROBE =
+            "{path: /, initial_delay_seconds: 86400, endpoint_probe_interval_seconds: 86400}";
 
     private InstanceHost host;
     private boolean hadSuccessor;
@@ -261,8 +265,9 @@ class InterruptionsTest extends RelayTestBase {
         call(
                 ALICE,
                 "start_service",
-                "'request_id': 'llm', 'name': 'llm', 'file': '%sports: 8000\\nservice: {readiness_probe: /}', 'budget': %d",
+                "'request_id': 'llm', 'name': 'llm', 'file': '%sports: 8000\\nservice: {readiness_probe: %s}', 'budget': %d",
                 file,
+                RARE_PROBE,
                 budget);
         host.jump(1);
         startAgent();
@@ -270,10 +275,13 @@ class InterruptionsTest extends RelayTestBase {
         awaitHealthCheck();
     }
 
-    /** Health checks use real connections, so the clock hardly moves until one has passed. */
+    /** Health checks use real connections. The clock stands until one has passed, so that every run has the same times. */
     private void awaitHealthCheck() {
         Poll.until("the replica is ready", () -> {
-            market.skip(1);
+            // The first cycle of a request runs the periodic work, and needs no client.
+            DueWork prompt = new DueWork(null, () -> 0, () -> {});
+            prompt.request(0);
+            prompt.cycle(market.grid::cycle);
             return replicaStates().contains("ready");
         });
     }
