@@ -56,6 +56,11 @@ final class CudaTrial {
         } catch (ToolException | InvalidJobException e) {
             output += "\n" + e.getMessage();
         }
+        return parse(gpus, output);
+    }
+
+    /** Reads the probe's output. The GPUs after one that has hung were not tried, and get no status. */
+    static Map<String, Integer> parse(List<String> gpus, String output) {
         Map<String, Integer> statuses = new TreeMap<>();
         for (String gpu : gpus) {
             Matcher line = Pattern.compile("(?m)^" + gpu + " (\\d{1,9})$").matcher(output);
@@ -63,6 +68,9 @@ final class CudaTrial {
                 statuses.put(gpu, Integer.valueOf(line.group(1)));
             } else if (output.contains(CudaProbe.CALLING)) {
                 statuses.put(gpu, NO_ANSWER);
+                if (output.contains(CudaProbe.INITIALISED)) {
+                    break;
+                }
             }
         }
         if (statuses.isEmpty()) {

@@ -32,6 +32,9 @@ public final class CudaProbe {
     /** Precedes the first call of the driver, which may hang or crash. */
     public static final String CALLING = "calling-cuda";
 
+    /** Follows that call. From then on, a hang or crash is that of one GPU. */
+    public static final String INITIALISED = "cuda-initialised";
+
     private static final long TEST_BYTES = 1 << 20;
 
     private CudaProbe() {}
@@ -67,6 +70,9 @@ public final class CudaProbe {
             System.out.println(CALLING);
         }
         int status = cuda.call("cuInit", 0);
+        if (isComplete && status == 0) {
+            System.out.println(INITIALISED);
+        }
         for (String gpu : gpus) {
             String address = gpu.replace(IN_USE, "");
             if (status != 0 || isComplete) {
