@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
@@ -109,6 +110,22 @@ class LostRenewalsTest extends InstanceTestBase {
                 .containsExactly("lease " + id);
     }
 
+    /** Its first hour and the quarter after the outage cost 2.50, whatever its agent reports for the time between. */
+    @Test
+    void theTimeInWhichALostLeaseHadLapsedStaysFree() throws IOException {
+        long startS = market.nowS;
+        AtomicLong id = new AtomicLong();
+        market.loseCommitsOf(() -> {
+            id.set(create().leaseId().orElseThrow());
+            host.jump(3 * HOUR);
+            host.jump(HOUR / 4);
+        });
+
+        reportAndBook(id.get(), "a", startS);
+
+        assertThat(market.billed(ALICE)).isEqualByComparingTo("2.50");
+    }
+
     @Test
     void hoursOnTheNodeOfALostMoveArePaid() throws IOException {
         long id = market.rent(ALICE, h100(1, 4, Tier.STANDARD)).leaseId();
@@ -136,6 +153,10 @@ class LostRenewalsTest extends InstanceTestBase {
             first.run();
             host.pass(4 * HOUR);
         });
+        reportAndBook(leaseId, node, startS);
+    }
+
+    private void reportAndBook(long leaseId, String node, long startS) {
         rounds();
         host.cluster.report(
                 List.of(new Interval(leaseId, node, startS, market.nowS, 1, Optional.empty())),

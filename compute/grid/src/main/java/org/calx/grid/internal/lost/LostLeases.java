@@ -3,6 +3,7 @@ package org.calx.grid.internal.lost;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
@@ -139,6 +140,9 @@ public record LostLeases(
         }
         LostLease lost = find(id).orElseGet(() -> create(id, note.number(2)));
         lost.holdsMicros.add(note.number(3));
+        if (lost.terms != null) {
+            freeGap(lost.pricesMicros, lost.terms.endS(), note.number(4));
+        }
         lost.pricesMicros.put(note.number(4), note.number(5));
         lost.terms = new LostLease.Terms(
                 note.id(6),
@@ -153,13 +157,16 @@ public record LostLeases(
 
     private void onExtension(Lease lease, LostNote note) {
         LeaseUse use = lease.use;
-        long endS = Math.max(lease.endS, use.lostEndS);
-        if (note.number(4) > endS) {
-            // It had lapsed in an outage, whose time is free.
-            use.lostPricesMicros.put(endS, 0L);
-        }
+        freeGap(use.lostPricesMicros, Math.max(lease.endS, use.lostEndS), note.number(4));
         use.lostPricesMicros.put(note.number(4), note.number(5));
         use.lostEndS = Math.min(note.number(9), clock.nowS());
+    }
+
+    /** A lease whose next price begins after its end had lapsed in an outage, whose time is free. */
+    private static void freeGap(Map<Long, Long> pricesMicros, long endS, long nextPriceS) {
+        if (nextPriceS > endS) {
+            pricesMicros.put(endS, 0L);
+        }
     }
 
     private void onFallback(Lease lease, long fromS) {
