@@ -10,6 +10,7 @@ import static org.calx.grid.Market.SELLER;
 import static org.calx.grid.Market.h100;
 
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.Tier;
@@ -17,12 +18,14 @@ import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.money.LeaseFacts;
+import org.calx.grid.protocol.Health.NodeState;
 import org.calx.service.internal.facts.EstateFacts.RentSale;
 import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.LostNote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** The store has lost a whole lease. */
 class LostLeasesTest extends LossTestBase {
@@ -298,6 +301,32 @@ class LostLeasesTest extends LossTestBase {
         assertThat(market.held(ALICE)).isZero();
         assertThat(items()).isEmpty();
         assertThat(market.grid.runtime.problems()).isEmpty();
+    }
+
+    @Test
+    void aLostLeaseThatWasBoughtInKeepsItsPaymentsAndStaysAnItem() throws IOException {
+        market.cluster(RIVAL, 1, "2.70", 0);
+        market.allow(SELLER, 1_000);
+        market.call(SELLER, "set_bond", Map.of("amount", 50), JsonNode.class);
+        market.work();
+        market.loseCommitsOf(() -> {
+            market.rent(ALICE, h100(8, 2, Tier.GUARANTEED));
+            market.pass(HOUR);
+            List.of("n1", "n2", "n3").forEach(node -> cluster.set(node, NodeState.FAILED));
+            cluster.heartbeat();
+            market.skip(1);
+            market.pass(HOUR);
+            market.settle();
+        });
+        assertThat(market.gain(RIVAL)).isPositive();
+        BigDecimal buyersGain = market.gain(ALICE);
+        report(cluster, "n1", 1);
+
+        decide("book");
+
+        assertThat(market.gain(ALICE)).isEqualTo(buyersGain);
+        assertThat(market.billed(ALICE)).isZero();
+        assertThat(items().toString()).contains("settle it by hand");
     }
 
     @Test

@@ -41,6 +41,9 @@ public final class LostLease {
     /** Whether a report has had room for all of its usage. */
     public boolean isReported;
 
+    /** Whether it went on with another payee or price than its terms name, so that it cannot be rebuilt. */
+    public boolean hasMoved;
+
     /** What the buyer has agreed to. The end is at the latest when the loss was found. */
     public record Terms(int buyer, int payee, int units, long endS, Tier tier, GradeClass grade, String model) {}
 

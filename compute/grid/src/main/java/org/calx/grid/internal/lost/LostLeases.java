@@ -48,6 +48,9 @@ public record LostLeases(
     /** Lease, and the time from which it has bought hours in place of those that it drew. */
     private static final String FALLBACK_NOTE = "fallback";
 
+    /** A lease that has moved to nodes with another payee or price. */
+    private static final String MOVE_NOTE = "moved";
+
     private static final String TAX_NOTE = "tax_rate";
 
     /** An agent can invent leases. */
@@ -71,6 +74,11 @@ public record LostLeases(
                 .ifPresent(lease -> lease.use.lostEndS = Math.min(lease.use.lostEndS, note.number(2))));
         runtime.recovery().onLostNote(FALLBACK_NOTE, (_, note) -> leases.find(note.number(1))
                 .ifPresent(lease -> onFallback(lease, note.number(2))));
+        runtime.recovery()
+                .onLostNote(MOVE_NOTE, (_, note) -> find(note.number(1)).ifPresent(lost -> {
+                    lost.hasMoved = true;
+                    report(lost);
+                }));
         runtime.recovery()
                 .onLostNote(FEE_NOTE, (_, note) -> find(note.number(1)).ifPresent(lost -> {
                     lost.feeMicros += note.number(2);
@@ -119,6 +127,13 @@ public record LostLeases(
     /** Logs that a workload pays for itself from a time on. Its agent's reports do not show that. */
     public void noteFallback(Lease lease, long fromS) {
         runtime.recovery().note(transactions.sql(), FALLBACK_NOTE, lease.id, fromS);
+    }
+
+    /** Logs a move after which a lease's logged terms no longer say who gets what. */
+    public void noteMove(Lease lease) {
+        if (!isPlainRental(lease)) {
+            runtime.recovery().note(transactions.sql(), MOVE_NOTE, lease.id);
+        }
     }
 
     /** Whether all of its usage is paid to one account at the buyer's price. */

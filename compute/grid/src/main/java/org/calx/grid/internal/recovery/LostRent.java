@@ -57,7 +57,8 @@ record LostRent(
                 .map(LostMove::cash)
                 .mapToLong(cash -> cash.isHold() ? cash.micros() : -cash.micros())
                 .sum();
-        if (heldMicros < lost.feeMicros
+        if (lost.hasMoved
+                || heldMicros < lost.feeMicros
                 || !isOnlyRent(lost, rent)
                 || clusters.find(lost.clusterId).isEmpty()) {
             return List.of();
