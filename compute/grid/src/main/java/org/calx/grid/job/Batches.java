@@ -73,9 +73,7 @@ public record Batches(TaskRunner runner) {
         Optional<String> busy = busyVolume(accountId, request);
         List<String> notes = new ArrayList<>(request.notes());
         busy.ifPresent(reason -> notes.add("it waits, at no cost: " + reason));
-        Volumes volumes = new Volumes(grid(), runner.files());
-        first.mounts().readOnly().stream().sorted().forEach(name -> volumes.readerNote(accountId, name)
-                .ifPresent(notes::add));
+        notes.addAll(readerNotes(accountId, first));
         boolean isQueued = batch.mayWait() || busy.isPresent() || request.isAlwaysQueued();
         if (request.wish().leaseId() != 0) {
             boolean takesTar = runner.requireFit(accountId, request.wish().leaseId(), needs, nodes)
@@ -126,6 +124,14 @@ public record Batches(TaskRunner runner) {
                 budget(batch, maxTotal).filter(_ -> isQueued),
                 isQueued,
                 notes);
+    }
+
+    private List<String> readerNotes(int accountId, Member member) {
+        Volumes volumes = new Volumes(grid(), runner.files());
+        return member.mounts().readOnly().stream()
+                .sorted()
+                .flatMap(name -> volumes.readerNote(accountId, name).stream())
+                .toList();
     }
 
     /** The account's idle hours on which the first job of a batch would start now. */
