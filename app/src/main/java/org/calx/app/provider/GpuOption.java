@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 /** Chooses the cards that are rented out. */
 final class GpuOption {
     @Option(
-            names = "--gpus",
+            names = "--cards",
             paramLabel = "GPU",
             split = ",",
             description =

@@ -37,7 +37,7 @@ record GpuChoice(Tools tools, Path folder) {
     Tools choose(List<String> names) {
         Tools all = tools.with(VARIABLE, ALL);
         if (names.isEmpty()) {
-            throw new UserError(ExitCode.USAGE, "--gpus needs at least one GPU");
+            throw new UserError(ExitCode.USAGE, "--cards needs at least one GPU");
         }
         if (names.equals(List.of(ALL))) {
             return all;
@@ -54,7 +54,7 @@ record GpuChoice(Tools tools, Path folder) {
                     .flatMap(gpu -> PciAddress.find(gpu.text(Metric.PCI_BUS_ID)))
                     .orElseThrow(() -> new UserError(
                             ExitCode.USAGE,
-                            "--gpus takes indexes or UUIDs from nvidia-smi -L, which lists no GPU " + name)));
+                            "--cards takes indexes or UUIDs from nvidia-smi -L, which lists no GPU " + name)));
         }
         return tools.with(VARIABLE, String.join(",", addresses));
     }
@@ -74,7 +74,7 @@ record GpuChoice(Tools tools, Path folder) {
             return;
         }
         if (!(engine instanceof LocalEngine) || !engine.held().isEmpty()) {
-            throw new UserError(ExitCode.CONFLICT, "--gpus can change only on a single machine that holds no lease");
+            throw new UserError(ExitCode.CONFLICT, "--cards can change only on a single machine that holds no lease");
         }
         Disk.write(Disk.folder(folder, "rwx------").resolve("gpus"), text());
     }

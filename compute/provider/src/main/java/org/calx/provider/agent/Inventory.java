@@ -133,7 +133,7 @@ record Inventory(List<Check> checks, Optional<NodeSpec> spec) {
                         products.size() == 1 && products.getFirst() != null,
                         products,
                         "one known model",
-                        "update the driver so that it names the card, and rent out one model only; on a single machine, choose with --gpus"));
+                        "update the driver so that it names the card, and rent out one model only; on a single machine, choose with --cards"));
         boolean mig = gpus.stream().anyMatch(gpu -> gpu.is(Metric.MIG_ENABLED));
         checks.add(
                 Check.require(name + " MIG", !mig, mig ? "enabled" : "not enabled", "whole GPUs", "nvidia-smi -mig 0"));

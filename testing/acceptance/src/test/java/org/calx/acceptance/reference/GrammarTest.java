@@ -45,7 +45,7 @@ class GrammarTest {
             end erase exclude expire explain export extend fetch find finish fit follow forecast fork forward found freeze get go grade
             grow guarantee halt imply import init inspect invite issue join keep kill liquidate list logs map mark match meter move
             offer offset open panic pause pay plan play pledge pool post present preview price print promote propose prove prune publish
-            quote rate read rebuild reconcile recover reduce refund reject release remove renew rent repair replace replay report resell
+            put quote rate read rebuild reconcile recover reduce refund reject release remove renew rent repair replace replay report resell
             resolve restore restrict resume retire retract retry return revert review revoke rotate route run save scan schedule screen
             selftest sell serve set settle share show sign simulate size snapshot ssh stage start status stop submit support suspend
             tear terminate test top trace train tunnel unblock unfence unfreeze unlist upgrade value verify waive withdraw witness write
