@@ -174,7 +174,7 @@ class Story:
         for name, venue in self.venues.items():
             if not venue.folder.exists():
                 port = free_ports()
-                calx("init", venue.folder, "--hours", "always", "--port", port, "--http", port + 55)
+                calx("init", venue.folder, "--trial", "--hours", "always", "--port", port, "--http", port + 55)
             self.up(name)
             for account, customer in enumerate(("provider", "lender"), 1):
                 self.once(f"{name} {customer}", partial(self.open_account, venue, account))

@@ -148,7 +148,7 @@ class Network:
         run(*user, programs / "initdb", folder, "-U", "calx", "-A", "password", "--pwfile", password, "--no-sync")
         with (folder / "pg_hba.conf").open("a") as rules:
             rules.write("host all calx 10.77.0.0/24 password\n")
-        options = ["-D", folder, "-k", folder, "-h", f"10.77.0.{DATA}", "-F"]
+        options = ["-D", folder, "-k", folder, "-h", f"10.77.0.{DATA}"]
         start(self.root / "postgres.log", *user, programs / "postgres", *options)
         start(self.root / "s3.log", *self.on(DATA), "moto_server", "-H", f"10.77.0.{DATA}", "-p", 9000)
         retry = ["--fail", "--retry", 100, "--retry-delay", 1, "--retry-connrefused"]

@@ -177,7 +177,7 @@ def watch() -> None:
 
 
 def main() -> None:
-    calx("init", "venue", "--port", BASE, "--http", API)
+    calx("init", "venue", "--trial", "--port", BASE, "--http", API)
     with venue("venue"):
         customer = Customer()
         calx("backup", "venue", "--out", "before.zip")

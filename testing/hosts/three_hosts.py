@@ -159,7 +159,7 @@ class Story:
 
     def open(self) -> None:
         first = self.first
-        calx("init", first.folder, "--hours", "always", "--http", 0)
+        calx("init", first.folder, "--hours", "always", "--http", 0, "--trial", "--accept", "unsynced-database")
         first.up()
         until("one host runs", first.urls)
         first.operate("fixing", "--product", "H100", "--price", "2.50")

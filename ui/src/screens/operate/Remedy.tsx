@@ -4,11 +4,11 @@ import { useSetupTexts } from './setupTexts';
 import type { Check } from './useReadiness';
 
 /** A check's lines for `venue.conf` and its command. */
-export function Remedy({ check: { setting, command }, isOpen }: { check: Check; isOpen?: boolean }) {
+export function Remedy({ check: { setting, command } }: { check: Check }) {
   const texts = useSetupTexts();
   if (!setting && !command) return null;
   return (
-    <details open={isOpen} className={css.commands}>
+    <details className={css.commands}>
       <summary>{texts.byCommand}</summary>
       <Body>
         {setting && <span className="muted">{texts.setting}</span>}

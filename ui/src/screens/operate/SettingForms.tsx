@@ -212,6 +212,34 @@ export function ProviderForm({ values }: SettingProps) {
   );
 }
 
+export function ArchiveForm({ values }: SettingProps) {
+  const words = useSettingTexts();
+  const keyFile = values['archive.key-file'];
+  if (!values['archive.place'])
+    return (
+      <SettingForm
+        step="archive"
+        values={values}
+        fields={{
+          place: { placeholder: 's3://bucket/archive', wide: true },
+          endpoint: { ...OPTIONAL, type: 'url' },
+          region: OPTIONAL,
+          'key-id': OPTIONAL,
+          secret: SECRET,
+        }}
+        toRequest={({ secret = '', ...typed }) => ({ ...typed, password: secret })}
+      />
+    );
+  return (
+    <Body>
+      {words.archived}
+      <Code>{values['archive.place']}</Code>
+      {keyFile && words.moveKey}
+      {keyFile && <Code>{keyFile}</Code>}
+    </Body>
+  );
+}
+
 export function BackupForm() {
   const words = useSettingTexts();
   const { take, common } = useSettingChange();

@@ -1,6 +1,6 @@
 import type { ComponentType } from 'react';
 import { useFormat } from '../../format/useFormat';
-import { Body, Failure, LinkButton, Loaded, Note, Page, Panel } from '../../kit';
+import { Body, Failure, LinkButton, Loaded, Page, Panel } from '../../kit';
 import { useRoute } from '../../sections/useRoute';
 import { useVisitor } from '../../sections/useVisitor';
 import { AddressForm } from './AddressForm';
@@ -19,8 +19,7 @@ import { useVenueSettings, type Values } from './useSettingChange';
 
 interface Item {
   group: 'venue' | 'money' | 'safety';
-  /** Absent for what is set only on the venue's machine. */
-  Form?: ComponentType<forms.SettingProps>;
+  Form: ComponentType<forms.SettingProps>;
   service?: string;
   /** Its step of the checklist, if that has another name. */
   check?: string;
@@ -38,7 +37,7 @@ const ITEMS: Record<string, Item> = {
   capital: { group: 'money', Form: CapitalForm },
   maker: { group: 'money', Form: MakerForm },
   backup: { group: 'safety', Form: forms.BackupForm },
-  archive: { group: 'safety' },
+  archive: { group: 'safety', Form: forms.ArchiveForm },
   'second-operator': { group: 'safety', Form: SecondOperator },
   key: { group: 'safety', Form: OwnKey },
 };
@@ -77,14 +76,13 @@ export default function SettingsPage() {
 
 function Setting({ name, values, checks }: { name: string; values: Values; checks: Check[] }) {
   const texts = useSetupTexts();
-  const words = useSettingTexts();
   const { Form, check: id = name } = ITEMS[name]!;
   const check = checks.find((each) => each.id === id);
   return (
     <Panel title={texts.titles[name] ?? name}>
       <Body>{texts.texts[id] ?? check?.text}</Body>
-      {Form ? <Form values={values} /> : <Note>{words.onMachine}</Note>}
-      {check && <Remedy check={check} isOpen={!Form} />}
+      <Form values={values} />
+      {check && <Remedy check={check} />}
     </Panel>
   );
 }

@@ -24,6 +24,7 @@ const PAGES: Partial<Record<string, string>> = {
   'eu-agent': 'settings/tax',
   'eu-sales': 'settings/tax',
   benchmark: 'prices',
+  backups: 'settings/archive',
   proxy: 'settings/address',
   'job-urls': 'settings/address',
 };

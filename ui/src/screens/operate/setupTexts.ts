@@ -85,8 +85,6 @@ const en = {
     provider: 'Rent out this machine for a trial. Other providers get an account, and join under Provide.',
     job: 'Open that customer’s invitation in a new tab. Under Machines, rent one core for a period and give it a command.',
     key: 'Your browser signs prices, payments and settings with this key. The key is never sent to the venue.',
-    archive:
-      'Keep an encrypted archive elsewhere, so that losing this machine costs only seconds of history. Run calx venue backup key create FILE, and put the public key that it prints in place of RECIPIENT.',
     'own-provider': 'Customers’ jobs run on the machine that holds the venue’s keys. Turn that off after your trial.',
   } as Partial<Record<string, string>>,
 };
@@ -170,8 +168,7 @@ const zh: typeof en = {
     provider: '可出租本机用于试用。其他供应商开户后，在“出租”页面加入。',
     job: '在新标签页中打开该客户的邀请，在“机器”页面租用一个核心，并运行一条命令。',
     key: '浏览器用此密钥为价格、付款和设置签名。密钥不会发送给交易所。',
-    archive:
-      '在别处保存加密归档，这样即使本机损毁，也只丢失几秒钟的数据。运行 calx venue backup key create FILE，用它输出的公钥替换 RECIPIENT。',
+    archive: '在存储桶或另一块磁盘上保存加密归档，这样即使本机损毁，也只丢失几秒钟的数据。',
     'own-provider': '客户的作业在保存交易所密钥的主机上运行。试用结束后请关闭。',
     name: '为交易所命名，页面、邮件和发票都会使用该名称。',
     address: '在您的域名上以 HTTPS（TLS）提供服务，并迁移到该地址。交易所会先测试它。',
@@ -210,8 +207,10 @@ const zh: typeof en = {
     'bank-accounts': '被盗的密钥可以向任意银行账户出金。',
     supervision: '交易和付款无人监控，也没有审计日志。',
     bank: '账簿未与银行对账单核对。请设置 day-end.bank，参见 docs/operating/end-of-day.md。',
-    backups: '未安排定期备份。运行 calx venue backup key create FILE，用它输出的公钥替换 RECIPIENT。修改后请重启。',
-    'file-sync': '断电可能使唯一的节点丢失已确认的指令。修改后请重启。',
+    backups: '未安排定期备份。',
+    'backup-key': '归档的密钥仍在交易所文件夹旁，会随本机一起丢失。请将其移到另一台机器。',
+    safety: '即使交易所没有副本，状态检查也会通过。',
+    'file-sync': '断电可能丢失已确认的指令。修改后请重启。',
     'store-cipher': '有存储的密钥未使用 store-cipher 指定的算法。请轮换密钥，然后停用旧密钥。',
     pruning: '日志会持续增长，直到磁盘写满。清理日志需要 records 服务。修改后请重启。',
     protocol: '交易所仍使用较旧的协议版本，缺少较新的保护措施。',

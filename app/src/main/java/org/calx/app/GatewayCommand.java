@@ -45,6 +45,7 @@ import org.calx.service.internal.facts.CardPayers;
 import org.calx.support.internal.due.DueRoute;
 import org.calx.support.internal.limits.Limits;
 import org.calx.support.internal.reads.ReadLog;
+import org.calx.venue.internal.status.Protection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -62,6 +63,7 @@ final class GatewayCommand implements Callable<Integer> {
     private Optional<BinaryServer> binary;
     private Optional<GatewayCheckpoint> checkpoint = Optional.empty();
     private Optional<RecordedReads> reads;
+    private Optional<GatewayReadiness> readiness;
     private HistoryStart start;
     private long recordedSequence;
 
@@ -69,6 +71,7 @@ final class GatewayCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         GatewaySettings settings = GatewaySettings.read(file);
         tls = GatewaySettings.tls(file);
+        readiness = GatewayReadiness.of(file);
         reads = ReadLog.of(ConfigFile.readWithAnyKeys(file), "gateway-" + settings.sender())
                 .map(log -> new RecordedReads(log, Environment.clock()));
         Duration drain = GatewaySettings.drain(file);
@@ -89,6 +92,9 @@ final class GatewayCommand implements Callable<Integer> {
                         gateway::isReady,
                         () -> status(settings, gateway, client))) {
             ops.metrics(metrics);
+            readiness.ifPresent(venue -> ops.json(
+                    Protection.MONEY_PAGE,
+                    () -> Map.of(Protection.HAS_MONEY, !gateway.isReady() || venue.haveCustomersMoney())));
             DueRoute.add(ops, event -> waitsFor(gateway, client, event));
             System.out.println("gateway " + settings.sender() + " listens on " + url(settings, gateway) + ", ops "
                     + ops.url(settings.ops().host()));
@@ -185,7 +191,7 @@ final class GatewayCommand implements Callable<Integer> {
                                     silence,
                                     reads,
                                     Optional.of(new DemoMark()).filter(_ -> shared.yes("demo", false)),
-                                    GatewayReadiness.of(file))
+                                    readiness)
                             .<GatewayExtension>flatMap(Optional::stream)
                             .toList()));
         } catch (RuntimeException e) {

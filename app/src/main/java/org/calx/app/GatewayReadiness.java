@@ -5,7 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.config.ConfigFile;
 import org.calx.gateway.GatewayExtension;
 import org.calx.gateway.rpc.Dispatcher;
@@ -19,8 +23,16 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Lets the console see what {@code calx status} and its {@code --readiness} say on the gateway's machine, and take its steps. */
-record GatewayReadiness(VenueFolder folder) implements GatewayExtension {
+final class GatewayReadiness implements GatewayExtension {
     private static final String RELAY_ADDRESS = "relay-address";
+    private static final long VIEW_TIMEOUT_S = 2;
+
+    private final VenueFolder folder;
+    private volatile RpcContext views;
+
+    private GatewayReadiness(VenueFolder folder) {
+        this.folder = folder;
+    }
 
     /** Empty for a gateway whose configuration was not generated in a venue's folder. */
     static Optional<GatewayReadiness> of(Path config) {
@@ -34,6 +46,7 @@ record GatewayReadiness(VenueFolder folder) implements GatewayExtension {
 
     @Override
     public void attach(RpcContext context, Dispatcher dispatcher, BooleanSupplier isReady) {
+        views = context;
         context.notes().checkReadinessWith(mirror -> {
             ExchangeFacts facts = ExchangeFacts.of(mirror);
             return () -> report(facts);
@@ -41,6 +54,15 @@ record GatewayReadiness(VenueFolder folder) implements GatewayExtension {
         context.notes().setUpWith(new GatewaySetup(folder, context)::take);
         context.notes().describeWith(new GatewaySite(folder)::describe, () -> Setting.values(folder));
         context.notes().findRelayWith(this::relay);
+    }
+
+    /** Returns whether any customer has money. Views that do not answer in time count as a yes. */
+    boolean haveCustomersMoney() {
+        Set<Integer> house = Readiness.houseAccounts(folder);
+        CompletableFuture<Boolean> answer = views.loop().ask(() -> views.mirror().accounts().all().stream()
+                .anyMatch(account -> account.hasMoney() && !house.contains(account.accountId)));
+        return Waits.completeOnTimeout(answer, true, VIEW_TIMEOUT_S, TimeUnit.SECONDS)
+                .join();
     }
 
     private Optional<InetSocketAddress> relay() {

@@ -20,6 +20,7 @@ import org.calx.index.internal.power.PowerSource;
 import org.calx.index.power.PowerZone;
 import org.calx.service.PrivateFiles;
 import org.calx.venue.internal.folder.Inventory;
+import org.calx.venue.internal.settings.Safety;
 
 /** Creates a venue's folder: its configuration, keys and price files. A failure leaves the folder as it was. */
 public final class VenueCreation {
@@ -32,6 +33,9 @@ public final class VenueCreation {
     private boolean hasPresetHours;
     private ContractTemplate contracts = ContractTemplate.SHORT;
     private Optional<PowerSource> powerSource = Optional.empty();
+    private boolean isTrial;
+    private Set<Safety.Risk> accepted = Set.of();
+    private Consumer<VenueFolder> step = _ -> {};
 
     /** Prepares a small venue: futures, records and identity. */
     public VenueCreation(NewVenue venue, Consumer<Path> masterKeyWriter, Consumer<String> notices) {
@@ -65,6 +69,19 @@ public final class VenueCreation {
     public VenueCreation withPreset(Preset chosen, boolean withItsHours) {
         preset = Optional.of(chosen);
         hasPresetHours = withItsHours;
+        return this;
+    }
+
+    /** Sets whether the venue is a trial, and the names of the risks that it accepts. */
+    public VenueCreation withSafety(boolean asTrial, List<String> risks) {
+        isTrial = asTrial;
+        accepted = Safety.parseOption(risks);
+        return this;
+    }
+
+    /** Sets work on the complete folder, before it is copied for other machines. If the work fails, so does the creation. */
+    public VenueCreation withStep(Consumer<VenueFolder> work) {
+        step = work;
         return this;
     }
 
@@ -110,7 +127,7 @@ public final class VenueCreation {
                     target,
                     history,
                     new VenueTemplate(venue, features, history, firstDate, preset, hasPresetHours, contracts)
-                            .text(isOneProcess));
+                            .text(isOneProcess, isTrial, accepted));
         } finally {
             IoUtil.delete(scratch.toFile(), true);
         }
@@ -165,6 +182,7 @@ public final class VenueCreation {
             VenueFolder.write(folder.config(), config);
             VenueDefinition definition = complete(folder, masterKeyWriter);
             definition.deployment().save(folder);
+            step.accept(folder);
             for (int node = 0; venue.isDistributed() && node < venue.nodes().size(); node++) {
                 writeMachine(folder, definition, node);
             }

@@ -25,6 +25,7 @@ import org.calx.support.internal.proxy.ProxySetting;
 import org.calx.support.internal.reads.ReadLog;
 import org.calx.venue.internal.settings.CalendarKeys;
 import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.settings.Safety;
 import org.calx.venue.internal.settings.Upkeep;
 
 /** Reads and checks {@code venue.conf}; {@code docs/operating/venue-conf.md} describes it. */
@@ -65,6 +66,7 @@ public final class VenueFile {
             "keep-days",
             "backups",
             "archive",
+            Safety.KEY,
             "cold",
             "database",
             "files",

@@ -27,6 +27,7 @@ import org.calx.model.Currency;
 import org.calx.model.Decimals;
 import org.calx.table.internal.Underlying;
 import org.calx.venue.internal.fixing.PowerZones;
+import org.calx.venue.internal.settings.Safety;
 
 /** The text of a new venue's {@code venue.conf}. */
 final class VenueTemplate {
@@ -169,7 +170,7 @@ final class VenueTemplate {
                         + (history.isGenerated() ? ", generated = true" : ""));
     }
 
-    String text(boolean isOneProcess) throws IOException {
+    String text(boolean isOneProcess, boolean isTrial, Set<Safety.Risk> accepted) throws IOException {
         Map<String, String> values = new HashMap<>();
         values.put("http", venue.http().toString());
         values.put(
@@ -180,7 +181,8 @@ final class VenueTemplate {
                         .toString());
         values.put("processes", "%-10s".formatted(isOneProcess ? "one" : "separate"));
         values.put("heap", "%-15s".formatted(HeapSize.mib(isOneProcess) + "m"));
-        values.put("sync", venue.nodes().size() == 1 ? "1" : "0");
+        values.put("trial", Boolean.toString(isTrial || venue.start().isPresent()));
+        values.put("accept", Safety.labels(accepted).toString());
         values.put(
                 "start",
                 venue.start()

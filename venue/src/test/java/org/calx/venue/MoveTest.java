@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.calx.service.ServiceHost;
 import org.calx.service.store.Store;
@@ -26,6 +27,8 @@ import org.calx.venue.internal.folder.MoveRecord;
 import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.move.Move;
 import org.calx.venue.internal.restore.LostStores;
+import org.calx.venue.internal.settings.Safety;
+import org.calx.venue.internal.status.Protection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -72,6 +75,8 @@ class MoveTest {
     private void createVenue(String name) throws IOException {
         venue = new FolderVenue(temp.resolve(name));
         venue.append("services.notes { store = \"services/own.sqlite\" }");
+        // The embedded server runs without fsync.
+        venue.append("safety.accept = [unsynced-database]");
         store = path("services/own.sqlite");
         advance(5);
         Files.writeString(
@@ -107,6 +112,22 @@ class MoveTest {
         String moved = Files.readString(venue.folder.config());
         move(_ -> {});
         assertThat(venue.folder.config()).hasContent(moved);
+    }
+
+    @Test
+    void aServerThatDoesNotSyncIsRejectedUntilItsRiskIsAccepted() throws IOException {
+        venue.append("safety.accept = []");
+        assertThatThrownBy(() -> move(_ -> {})).hasMessageContainingAll("fsync = on", "unsynced-database");
+        assertThat(bucket.objects).isEmpty();
+
+        new Move(venue.folder, venue.notices::add)
+                .accepting(Set.of(Safety.Risk.UNSYNCED_DATABASE))
+                .run(
+                        Optional.of("postgresql://postgres@127.0.0.1:" + postgres.getPort() + "/postgres"),
+                        Optional.empty(),
+                        Map.of());
+        assertThat(venue.notices).anyMatch(line -> line.contains("fsync = on"));
+        new Protection(venue.folder).requireDurableCommits();
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.calx.venue.VenueSender;
 import org.calx.venue.VenueUpdate;
 import org.calx.venue.internal.readiness.PublicAddress;
 import org.calx.venue.internal.restore.LostStores;
+import org.calx.venue.internal.status.Protection;
 import org.calx.view.Detail;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -63,6 +64,7 @@ final class ApplyCommand implements Callable<Integer> {
     public Integer call() {
         VenueFolder folder = VenueFolder.of(path);
         VenueDefinition wanted = ServiceCheck.read(folder);
+        new Protection(folder).requireDurableCommits();
         LostStores stores = new LostStores(folder);
         stores.checkBeforeApply(wanted.services(), emptyStores);
         rewoundStores.forEach(service -> stores.allowRewind(wanted.services(), service, true));

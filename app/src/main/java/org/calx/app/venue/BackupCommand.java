@@ -18,6 +18,7 @@ import org.calx.venue.internal.archive.ArchiveProcess;
 import org.calx.venue.internal.backup.BackupSource;
 import org.calx.venue.internal.backup.ColdGaps;
 import org.calx.venue.internal.backup.HeldFiles;
+import org.calx.venue.internal.drill.RestoreDrill;
 import org.calx.venue.internal.folder.Inventory;
 import org.calx.venue.internal.readiness.Proof;
 import picocli.CommandLine.Command;
@@ -29,7 +30,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = "Copy a running or stopped venue into one file, with its keys and service stores.",
-        subcommands = {BackupCommand.Verify.class, BackupCommand.Key.class})
+        subcommands = {
+            BackupCommand.Verify.class,
+            BackupCommand.Key.class,
+            BackupCommand.Configure.class,
+            BackupCommand.Drill.class
+        })
 public final class BackupCommand implements Callable<Integer> {
     // Neither can be required here, or verify would need them too.
     @Parameters(arity = "0..1", paramLabel = "DIR", description = "The venue's folder.")
@@ -78,11 +84,7 @@ public final class BackupCommand implements Callable<Integer> {
             throw new UserError(
                     ExitCode.USAGE, "give the venue and a new file: calx venue backup create --dir DIR --out FILE");
         }
-        try {
-            recipients.forEach(AgeKeys::recipient);
-        } catch (IllegalArgumentException e) {
-            throw new UserError(ExitCode.USAGE, "--recipient is not a public key: " + e.getMessage(), e);
-        }
+        requirePublicKeys(recipients);
         if (keepFilesDays > 0) {
             Instant now = Environment.now();
             HeldFiles.forBackup(
@@ -112,6 +114,14 @@ public final class BackupCommand implements Callable<Integer> {
         return linksCold ? Backup.writeLinked(folder, out) : Backup.write(folder, out, recipients);
     }
 
+    static void requirePublicKeys(List<String> recipients) {
+        try {
+            recipients.forEach(AgeKeys::recipient);
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, "--recipient is not a public key: " + e.getMessage(), e);
+        }
+    }
+
     static void warnOfFilesLeftOut(Path venue) {
         Inventory.read(new VenueFolder(venue)).backupWarnings().forEach(text -> System.err.println("calx: " + text));
     }
@@ -127,6 +137,38 @@ public final class BackupCommand implements Callable<Integer> {
     static String origin(BackupSource source, Manifest manifest) {
         return source.file() + " of " + manifest.created()
                 + (source.version().isEmpty() ? "" : " by calx " + source.version());
+    }
+
+    /** {@code calx venue backup configure}. */
+    @Command(name = "configure", description = "Set up a venue's archive, backups, restore drills and their key.")
+    static final class Configure implements Callable<Integer> {
+        @Parameters(paramLabel = "DIR", description = "The venue's folder.")
+        private Path path;
+
+        @Mixin
+        private ArchiveOptions options = new ArchiveOptions();
+
+        @Override
+        public Integer call() {
+            options.setup()
+                    .orElseThrow(() -> new UserError(ExitCode.USAGE, "give --archive PLACE"))
+                    .apply(VenueFolder.of(path))
+                    .forEach(System.out::println);
+            return ExitCode.OK;
+        }
+    }
+
+    /** {@code calx venue backup drill}. */
+    @Command(name = "drill", description = "Restore a venue's archive into a scratch folder, and audit the result.")
+    static final class Drill implements Callable<Integer> {
+        @Parameters(paramLabel = "DIR", description = "The venue's folder.")
+        private Path path;
+
+        @Override
+        public Integer call() {
+            System.out.println(RestoreDrill.run(VenueFolder.of(path)).summary());
+            return ExitCode.OK;
+        }
     }
 
     /** {@code calx backup key}. */

@@ -150,6 +150,22 @@ public final class InitCommand implements Callable<Integer> {
             description = "The machine of each node; writes a folder to copy to each (default: all on this machine).")
     private List<String> hosts = new ArrayList<>();
 
+    @Mixin
+    private ArchiveOptions archive = new ArchiveOptions();
+
+    @Option(
+            names = "--trial",
+            description = "Declare that the money is not real, so that the venue needs no archive. --start implies it.")
+    private boolean isTrial;
+
+    @Option(
+            names = "--accept",
+            split = ",",
+            paramLabel = "RISK",
+            description =
+                    "Accept a way to lose acknowledged commits: no-copy, unsynced-log, unsynced-database or async-standby.")
+    private List<String> accepted = List.of();
+
     @Override
     public Integer call() throws IOException {
         Optional<Preset> preset = presetName == null ? Optional.empty() : Optional.of(Preset.named(presetName));
@@ -166,10 +182,15 @@ public final class InitCommand implements Callable<Integer> {
                 venue, features(), MasterKey::readOrCreate, notice -> System.err.println("calx: " + notice));
         preset.ifPresent(chosen -> creation.withPreset(chosen, !isGiven("--hours")));
         creation.withContracts(contracts());
+        List<String> archiveLines = new ArrayList<>();
+        archive.setup().ifPresent(setup -> creation.withStep(folder -> archiveLines.addAll(setup.apply(folder))));
+        creation.withSafety(isTrial, accepted);
         creation.withPowerSource(
                 powerSource.over(preset.map(Preset::powerSource).orElse(PowerSource.DEFAULT)));
         try {
-            report((isSeparate() ? creation.withSeparateProcesses() : creation).create(path, Environment.now()));
+            report(
+                    (isSeparate() ? creation.withSeparateProcesses() : creation).create(path, Environment.now()),
+                    archiveLines);
         } catch (FileSystemException e) {
             throw new UserError(ExitCode.FAILED, "cannot create the venue in " + path + ": " + e.getMessage(), e);
         }
@@ -312,7 +333,7 @@ public final class InitCommand implements Callable<Integer> {
         return makerCapital == null ? 0 : OptionNumbers.positiveMicros("--maker", makerCapital);
     }
 
-    private void report(VenueDefinition venue) {
+    private void report(VenueDefinition venue, List<String> archiveLines) {
         List<String> products =
                 venue.products().stream().map(ProductDefinition::code).toList();
         System.out.println(
@@ -324,6 +345,11 @@ public final class InitCommand implements Callable<Integer> {
         BinarySection.address(new VenueFolder(path), venue.deployment(), 0)
                 .ifPresent(address -> System.out.println("Binary order entry and market data: " + address + "."));
         System.out.println("Back up " + path.resolve("keys") + ": without it, this venue cannot be operated.");
+        archiveLines.forEach(System.out::println);
+        if (archiveLines.isEmpty() && !isTrial && start == null) {
+            System.out.println("Before customers pay in:  calx venue backup configure --dir " + VenueFolder.quoted(path)
+                    + " --archive PLACE");
+        }
         if (hosts.isEmpty()) {
             System.out.println("Start it:  calx up " + VenueFolder.quoted(path));
         } else {

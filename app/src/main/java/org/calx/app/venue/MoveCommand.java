@@ -1,6 +1,7 @@
 package org.calx.app.venue;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
@@ -8,6 +9,7 @@ import org.calx.app.UserError;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.move.Move;
+import org.calx.venue.internal.settings.Safety;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -45,6 +47,14 @@ public final class MoveCommand implements Callable<Integer> {
             description = "Reach the bucket by this machine's or this pod's role, in place of keys.")
     private String role;
 
+    @Option(
+            names = "--accept",
+            split = ",",
+            paramLabel = "RISK",
+            description =
+                    "Accept a way to lose acknowledged commits: no-copy, unsynced-log, unsynced-database or async-standby.")
+    private List<String> accepted = List.of();
+
     @Override
     public Integer call() {
         if (database == null && files == null) {
@@ -55,6 +65,7 @@ public final class MoveCommand implements Callable<Integer> {
         }
         new Move(VenueFolder.of(path), System.out::println)
                 .withRole(Optional.ofNullable(role))
+                .accepting(Safety.parseOption(accepted))
                 .run(Optional.ofNullable(database), Optional.ofNullable(files), System.getenv());
         return ExitCode.OK;
     }

@@ -20,6 +20,7 @@ import org.calx.cluster.internal.DriverTimeout;
 import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.LocalVenue;
+import org.calx.venue.ProcessFiles;
 import org.calx.venue.SiteStart;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueHealth;
@@ -27,10 +28,12 @@ import org.calx.venue.internal.archive.ArchiveProcess;
 import org.calx.venue.internal.backup.BackupSchedule;
 import org.calx.venue.internal.backup.ColdMover;
 import org.calx.venue.internal.backup.IdleStores;
+import org.calx.venue.internal.drill.DrillSchedule;
 import org.calx.venue.internal.folder.Release;
 import org.calx.venue.internal.hosts.HostAgent;
 import org.calx.venue.internal.keys.WireGuard;
 import org.calx.venue.internal.readiness.ClaimLink;
+import org.calx.venue.internal.status.Protection;
 import org.calx.venue.internal.status.StatusExporter;
 import org.calx.venue.internal.upgrade.Handover;
 import org.calx.venue.internal.upgrade.Launch;
@@ -100,6 +103,13 @@ public final class UpCommand implements Callable<Integer> {
 
     /** Runs the venue until it is stopped. @return the command that takes it over, in an upgrade */
     private Optional<List<String>> start(VenueFolder folder) {
+        if (ProcessFiles.hasRules(folder)) {
+            // A database that has changed fails the status, but must not keep an open venue from restarting.
+            new Protection(folder).requireSyncedLog();
+        } else {
+            new Protection(folder).requireDurableCommits();
+        }
+
         if (Deployment.isOneProcess(folder)) {
             takeHeap(spec, Deployment.heapBytes(folder));
             DriverTimeout.disable();
@@ -194,8 +204,8 @@ public final class UpCommand implements Callable<Integer> {
             Handover.complete(folder);
             isUpgrade = false;
         }
-        Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
-        Runnable stopArchiving = ArchiveProcess.start(folder, Main.class.getName(), UpCommand::notice);
+        Runnable stopCopies =
+                new DrillSchedule(folder, Main.class.getName(), UpCommand::notice).start(() -> startCopies(folder));
         Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
@@ -215,6 +225,15 @@ public final class UpCommand implements Callable<Integer> {
             stopExporting.run();
             stopWatching.run();
             stopMoving.run();
+            stopCopies.run();
+        };
+    }
+
+    /** Starts the scheduled backups and the archive, and returns what stops them. */
+    private static Runnable startCopies(VenueFolder folder) {
+        Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
+        Runnable stopArchiving = ArchiveProcess.start(folder, Main.class.getName(), UpCommand::notice);
+        return () -> {
             stopArchiving.run();
             stopBackups.run();
         };

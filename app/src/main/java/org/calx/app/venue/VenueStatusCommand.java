@@ -6,15 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
+import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueHealth;
 import org.calx.venue.internal.backup.ArchiveState;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.folder.LocalState;
 import org.calx.venue.internal.folder.Release;
-import org.calx.venue.internal.status.DatabaseFacts;
+import org.calx.venue.internal.status.DrillState;
+import org.calx.venue.internal.status.Protection;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,11 +54,14 @@ public final class VenueStatusCommand implements Callable<Integer> {
         Optional<ArchiveState> archive = ArchiveState.read(folder).filter(_ -> health.running());
         Instant now = Environment.now();
         List<String> notes = new ArrayList<>(LocalState.notes(folder));
-        notes.addAll(health.running() ? DatabaseFacts.notes(folder) : List.of());
+        notes.addAll(health.running() ? risks(folder) : List.of());
         List<RecentGap> gaps = RecentGap.of(health, now);
         if (json) {
             ObjectNode fields = JsonMapper.shared().valueToTree(health);
             archive.filter(state -> state.event() > 0).ifPresent(state -> fields.put("archiveLagMs", state.lagMs(now)));
+            archive.map(_ -> DrillState.read(folder).passedMs())
+                    .filter(timeMs -> timeMs > 0)
+                    .ifPresent(timeMs -> fields.put("drillPassedMs", timeMs));
             fields.set("gaps", JsonMapper.shared().valueToTree(gaps));
             notes.forEach(fields.putArray("notes")::add);
             System.out.println(fields.put("version", version.orElse(null)).put("copy", LiveMark.isCopy(folder)));
@@ -63,6 +69,7 @@ public final class VenueStatusCommand implements Callable<Integer> {
             version.ifPresent(text -> System.out.println("calx " + text));
             health.lines().forEach(System.out::println);
             archive.ifPresent(state -> System.out.println(state.summary(now)));
+            archive.ifPresent(_ -> System.out.println(DrillState.read(folder).summary()));
             gaps.forEach(gap -> System.out.println(gap.line()));
             notes.forEach(note -> System.out.println("note: " + note));
         } else {
@@ -70,5 +77,15 @@ public final class VenueStatusCommand implements Callable<Integer> {
             health.problems().forEach(System.out::println);
         }
         return health.healthy() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static List<String> risks(VenueFolder folder) {
+        try {
+            Protection protection = new Protection(folder);
+            return Stream.concat(protection.copyNotes().stream(), protection.storageNotes().stream())
+                    .toList();
+        } catch (UserError e) {
+            return List.of("the risks are unknown: " + e.getMessage());
+        }
     }
 }

@@ -39,7 +39,7 @@ class ProblemsTest {
         silentChain = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         silentChain.start();
         folder = temp.resolve("venue");
-        Calx.output("init", folder, "--hours", "always", "--http", 0, "--with", "options");
+        Calx.output("init", folder, "--trial", "--hours", "always", "--http", 0, "--with", "options");
         Path key = Files.writeString(temp.resolve("relayer.key"), "0x" + "11".repeat(32));
         Files.writeString(
                 folder.resolve("venue.conf"),

@@ -35,7 +35,7 @@ class FirstHourTest {
         assumeTrue(ForeignProgram.present("chromium"), "chromium is not installed");
         assumeTrue(ForeignProgram.present("bwrap"), "bubblewrap is not installed");
         Path home = folder.resolve("myvenue");
-        Calx.output("init", home, "--hours", "always", "--http", Ports.next());
+        Calx.output("init", home, "--trial", "--hours", "always", "--http", Ports.next());
         List<String> comments = Files.readAllLines(home.resolve("venue.conf")).stream()
                 .filter(line -> line.contains("#"))
                 .toList();

@@ -102,7 +102,7 @@ final class PageStage implements AutoCloseable {
             case EVERY_FORM ->
                 Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-12T10:00:00Z");
             case SELF_SERVICE ->
-                Calx.output("init", home, "--hours", "always", "--http", port, "--prices", PUBLISHED_PRICES);
+                Calx.output("init", home, "--hours", "always", "--http", port, "--trial", "--prices", PUBLISHED_PRICES);
             case GERMAN ->
                 Calx.output("init", home, "--hours", "always", "--http", port, "--start", "2027-01-30T19:00:00Z");
             case UNEDITED ->

@@ -104,7 +104,7 @@ class TwoChainsVenueTest {
         first = deploy(31_337, 6);
         second = deploy(8_453, 18);
         home = folder.resolve("venue");
-        Calx.output("init", home, "--http", port);
+        Calx.output("init", home, "--trial", "--http", port);
         up();
         setUp();
         cash();

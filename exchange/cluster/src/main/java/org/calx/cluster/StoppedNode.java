@@ -65,6 +65,15 @@ public final class StoppedNode implements AutoCloseable {
         return recover((buffer, length, first, last) -> {}).state();
     }
 
+    /**
+     * Checks every invariant of its state.
+     *
+     * @throws IllegalStateException if one is broken
+     */
+    public void audit() {
+        recover((buffer, length, first, last) -> {}).audit();
+    }
+
     /** Its state from the whole log, whatever the snapshots say. @throws DamagedFileException if it is not all there */
     public NodeState stateFromLog() {
         return replay(log().withoutSnapshots(), (buffer, length, first, last) -> {})

@@ -145,6 +145,7 @@ final class DemoConf {
                 http = "127.0.0.1:%d"
                 nodes = %s
                 runtime { processes = %s, file-sync-level = 0 }
+                safety { enforce = true, trial = true, accept = [unsynced-log] }
                 %s\
                 """.formatted(
                         httpPort,

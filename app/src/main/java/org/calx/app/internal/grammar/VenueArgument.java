@@ -31,6 +31,8 @@ enum VenueArgument {
                     "status",
                     "upgrade",
                     "backup",
+                    "backup configure",
+                    "backup drill",
                     "go-live",
                     "recover",
                     "move",

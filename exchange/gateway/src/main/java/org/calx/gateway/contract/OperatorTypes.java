@@ -189,7 +189,8 @@ final class OperatorTypes {
             @Field("A JSON object of strings, in UTF-8 and lower-case hex. Its `step` is `name` (with `name`),"
                     + " `address` (`url`, and optionally `proxy` and `endpoint-url`),"
                     + " `maker` (`capital`), `mail` (`server`, `from`, `security`, `to`, and optionally `username` and"
-                    + " `password`), `provider` (`price`, and optionally `cores`) or `backup`. The steps `sign-up`,"
+                    + " `password`), `provider` (`price`, and optionally `cores`), `archive` (`place`, and for a bucket"
+                    + " `key-id`, its secret as `password`, and optionally `endpoint` and `region`) or `backup`. The steps `sign-up`,"
                     + " `tax`, `bank` (with `currency`) and `cards` (with `secret-key` and `webhook-secret`) take their"
                     + " section's keys, and `off` = `true` ends a setting. With two operators, add `propose` = `true`;"
                     + " the other then sends only `approve` or `withdraw`, with the id from `calx.get_settings`.")
@@ -211,7 +212,8 @@ final class OperatorTypes {
                     values = {"running", "unsigned", "done", "failed", "proposed"})
             String state,
 
-            @Field("Why it has failed, the file of a backup, or the id of a proposal; otherwise empty.")
+            @Field(
+                    "Why it has failed, the file of a backup or of an archive's key, or the id of a proposal; otherwise empty.")
             String message,
 
             @Field("What the operator must sign first, in order.")

@@ -73,7 +73,7 @@ class PausedVenueTest {
     private void open(String processes) {
         Launcher.assumePackaged();
         folder = temp.resolve("venue");
-        Calx.output("init", folder, "--hours", "always", "--http", 0, "--processes", processes);
+        Calx.output("init", folder, "--trial", "--hours", "always", "--http", 0, "--processes", processes);
         up = Launcher.start("up", folder.toString());
         url = up.awaitLine("listening ");
         operate("fixing", "--product", "H100", "--price", "2.50");

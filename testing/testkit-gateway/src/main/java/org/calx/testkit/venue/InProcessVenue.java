@@ -52,7 +52,7 @@ public final class InProcessVenue implements AutoCloseable {
 
     /** Creates and opens a venue that trades around the clock, on free ports. @param options of {@code calx init} */
     public static InProcessVenue create(Path folder, Object... options) {
-        Calx.output(join(new Object[] {"init", folder, "--hours", "always", "--http", 0}, options));
+        Calx.output(join(new Object[] {"init", folder, "--trial", "--hours", "always", "--http", 0}, options));
         return open(folder);
     }
 

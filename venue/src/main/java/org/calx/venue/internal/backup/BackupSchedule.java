@@ -187,17 +187,18 @@ public final class BackupSchedule implements AutoCloseable {
                     "--pieces",
                     new BackupShelf(folder, settings.folder()).pieces().toString()));
         }
-        runBackup(folder, mainClass, arguments);
+        runCalx(folder, mainClass, "backup", arguments);
     }
 
     /**
-     * Runs {@code calx backup} in a process of its own, which takes none of the venue's heap.
+     * Runs a command in a process of its own, which takes none of the venue's heap.
      *
+     * @param name names its file in the folder {@code log}
      * @throws IOException with the command's last line, if it fails
      */
-    public static void runBackup(VenueFolder folder, String mainClass, List<String> arguments)
+    public static void runCalx(VenueFolder folder, String mainClass, String name, List<String> arguments)
             throws IOException, InterruptedException {
-        Path log = Files.createDirectories(folder.logs()).resolve("backup.log");
+        Path log = Files.createDirectories(folder.logs()).resolve(name + ".log");
         Process process = new ProcessBuilder(
                         new JavaCommand(mainClass, Deployment.inForce(folder).heapBytes())
                                 .of(new VenueProcess("backup", Deployment.Admin.SERVICE, 0, arguments, "", ""))

@@ -47,7 +47,7 @@ public final class LocalState {
                         && Files.isDirectory(folder.path().resolve(name)))
                 .forEach(others::add);
         if (!others.isEmpty()) {
-            notes.add("only on this host and in its backups: " + String.join(", ", others));
+            notes.add("only on this host, unless archived or backed up: " + String.join(", ", others));
         }
         return notes;
     }

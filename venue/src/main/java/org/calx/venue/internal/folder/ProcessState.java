@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.support.internal.limits.AdmittedAccounts;
 import org.calx.support.internal.reads.ReadLog;
 import org.calx.venue.Deployment.Admin;
@@ -85,6 +86,8 @@ final class ProcessState {
                 output("log", NOWHERE),
                 files("run/(archive|timeline|restore-point)\\.json|run/(archive-drafts|abandoned)(/.*)?", NOWHERE),
                 output(OwnProvider.NAME, NOWHERE),
+                keys("drill\\.key|archive\\.secret"),
+                files("run/drill(\\.json|/.*)?", NOWHERE),
                 files(
                         "run/(backups|cold|cold-gaps|cold-scrub|disk|host-sync|launch|move|move-pause|own-provider|processes|targets|time-confirmed|upgrade|version)\\.json",
                         NOWHERE),
@@ -105,7 +108,12 @@ final class ProcessState {
                         .filter(sender -> node == 0 && sender.role().signs())
                         .map(sender -> folder.key(sender.name()))
                         .toList();
-            case NODE, GATEWAY, PUBLISHER, MAKER, SITE -> List.of();
+            case NODE ->
+                Stream.of("drill.key", "archive.secret")
+                        .map(folder.keys()::resolve)
+                        .filter(key -> node == 0 && StrictFiles.existsUnchecked(key))
+                        .toList();
+            case GATEWAY, PUBLISHER, MAKER, SITE -> List.of();
         };
     }
 }

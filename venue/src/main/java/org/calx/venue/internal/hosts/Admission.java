@@ -19,6 +19,7 @@ import org.calx.venue.backup.Scratch;
 import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.keys.HostCertificates;
 import org.calx.venue.internal.link.LinkServer;
+import org.calx.venue.internal.status.Protection;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Gives a machine with an {@link Invitation} its place in the roster, and the key with which it fetches the rest. */
@@ -70,6 +71,7 @@ final class Admission {
         if (roster.hosts().get(node).joined()) {
             Hosts.requireReplaceable(folder, roster, node);
         }
+        new Protection(folder).requireDurableCommits();
         Map<String, byte[]> files = keysFor(request.address());
         Invitation.spend(folder, request.secret());
         Roster.Self self = new Roster.Self(UUID.randomUUID().toString(), node, false);

@@ -30,6 +30,7 @@ import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.keys.FoundingOperator;
 import org.calx.venue.internal.link.LinkClient;
+import org.calx.venue.internal.status.Protection;
 
 /** An operator's changes to the {@link Roster}. The running {@link HostAgent} passes them on. */
 public final class Hosts {
@@ -60,6 +61,7 @@ public final class Hosts {
      */
     public static Ticket invite(VenueFolder folder, Optional<String> address, Duration validity) {
         requireRunning(folder);
+        new Protection(folder).requireDurableCommits();
         try {
             Optional<Roster> known = Roster.read(folder);
             boolean isAlone = known.isEmpty()

@@ -37,6 +37,8 @@ import org.calx.venue.internal.backup.BackupSource;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.folder.MoveRecord;
 import org.calx.venue.internal.folder.ServiceState;
+import org.calx.venue.internal.settings.Safety;
+import org.calx.venue.internal.status.Protection;
 
 /**
  * Copies a venue's state, compares it and switches. One write of the {@link MoveRecord} is the switch: before it the originals count, and
@@ -54,6 +56,7 @@ public final class Move {
     private Supervisor idleVenue;
 
     private Optional<String> role = Optional.empty();
+    private Set<Safety.Risk> accepted = Set.of();
 
     /** @param progress takes a line for each step */
     public Move(VenueFolder folder, Consumer<String> progress) {
@@ -93,8 +96,13 @@ public final class Move {
             if (files.isPresent()) {
                 settings.addFiles(files.get(), role);
             }
+            settings.addAccepted(accepted);
             if (!settings.text().isEmpty()) {
-                finish(copy(parts(file, settings.preview(), url.isPresent()), settings.text()));
+                ConfigFile moved = settings.preview();
+                Protection protection = new Protection(folder, moved);
+                protection.requireDurableCommits();
+                finish(copy(parts(file, moved, url.isPresent()), settings.text()));
+                protection.storageNotes().forEach(text -> progress.accept("warning: " + text));
             } else if (!earlier.isSwitching()) {
                 progress.accept("the venue is there already");
             }
@@ -115,6 +123,12 @@ public final class Move {
      */
     public Move withRole(Optional<String> kind) {
         role = kind;
+        return this;
+    }
+
+    /** Adds risks to those that {@code venue.conf} accepts. */
+    public Move accepting(Set<Safety.Risk> risks) {
+        accepted = risks;
         return this;
     }
 

@@ -6,8 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.calx.api.internal.file.DurableFiles;
@@ -21,9 +23,10 @@ import org.calx.support.internal.cold.ColdFiles;
 import org.calx.support.internal.s3.S3Folder;
 import org.calx.table.TextFile;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.settings.Safety;
 
 /** The lines that a move appends to {@code venue.conf}. Secrets go to files in {@code keys}. */
-final class MoveSettings {
+public final class MoveSettings {
     private static final String PASSWORD_FILE = "keys/database.password";
     private static final String SECRET_FILE = "keys/files.secret";
 
@@ -32,7 +35,8 @@ final class MoveSettings {
     private final Map<String, String> variables;
     private final StringBuilder text = new StringBuilder();
 
-    MoveSettings(VenueFolder folder, ConfigFile file, Map<String, String> variables) {
+    /** Starts from the present settings, and from the variables of {@code psql} and of AWS's tools. */
+    public MoveSettings(VenueFolder folder, ConfigFile file, Map<String, String> variables) {
         this.folder = folder;
         this.file = file;
         this.variables = variables;
@@ -58,6 +62,13 @@ final class MoveSettings {
                 .forEach(key -> text.append(key).append(" = null\n"));
     }
 
+    void addAccepted(Set<Safety.Risk> risks) {
+        Set<Safety.Risk> all = new HashSet<>(Safety.read(file).accepted());
+        if (all.addAll(risks)) {
+            text.append("\n" + Safety.ACCEPT + " = " + Safety.labels(all) + "\n");
+        }
+    }
+
     void nameDatabase(DatabaseUrl url) throws IOException {
         Map<String, String> keys = new TreeMap<>(Map.of("url", url.jdbc()));
         Optional<String> password = url.password().or(() -> Optional.ofNullable(variables.get("PGPASSWORD")));
@@ -75,7 +86,8 @@ final class MoveSettings {
         String url = address.replaceFirst("/$", "");
         Optional<S3Folder> present = S3Folder.ofFiles(file);
         present.ifPresent(bucket -> requireSame("--files", bucket.address(""), url + "/"));
-        Map<String, String> keys = present.isPresent() ? present.get().settings() : access(role);
+        Map<String, String> keys =
+                present.isPresent() ? present.get().settings() : access("--files", role, SECRET_FILE);
         if (role.isPresent() && !role.get().equals(keys.get("role"))) {
             throw new UserError(
                     ExitCode.CONFLICT, "--role: the files have moved already; set files.role in venue.conf");
@@ -93,8 +105,13 @@ final class MoveSettings {
         }
     }
 
-    /** The server and keys that AWS's own tools would use. */
-    private Map<String, String> access(Optional<String> role) throws IOException {
+    /**
+     * Returns the settings for the server and keys that AWS's own tools would use.
+     *
+     * @param option names the bucket in messages
+     * @param secretFile takes the secret key; it is relative to the venue's folder
+     */
+    public Map<String, String> access(String option, Optional<String> role, String secretFile) throws IOException {
         if (role.isEmpty() && variables.containsKey("AWS_SESSION_TOKEN")) {
             throw new UserError(
                     ExitCode.USAGE, "AWS_SESSION_TOKEN is set, but the venue needs keys that do not expire, or --role");
@@ -103,7 +120,8 @@ final class MoveSettings {
                 && !(variables.containsKey("AWS_ACCESS_KEY_ID") && variables.containsKey("AWS_SECRET_ACCESS_KEY"))) {
             throw new UserError(
                     ExitCode.USAGE,
-                    "--files needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or --role, and AWS_ENDPOINT_URL for another server than Amazon's");
+                    option
+                            + " needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY or --role, and AWS_ENDPOINT_URL for another server than Amazon's");
         }
         Map<String, String> keys = new TreeMap<>();
         keys.put("endpoint", variables.get("AWS_ENDPOINT_URL"));
@@ -119,7 +137,7 @@ final class MoveSettings {
                     .filter(_ -> "instance".equals(role.get()))
                     .ifPresent(url -> keys.put("role-endpoint", url));
         } else {
-            keys.put("secret-file", saveSecret(SECRET_FILE, variables.get("AWS_SECRET_ACCESS_KEY")));
+            keys.put("secret-file", saveSecret(secretFile, variables.get("AWS_SECRET_ACCESS_KEY")));
         }
         return keys;
     }

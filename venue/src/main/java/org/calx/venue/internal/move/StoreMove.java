@@ -25,7 +25,6 @@ final class StoreMove implements Part {
     private final String database;
     private final Map<String, String> sources;
     private final Consumer<String> progress;
-    private DatabaseFacts facts;
 
     StoreMove(VenueFolder folder, ConfigFile file, String database, Consumer<String> progress) {
         this.folder = folder;
@@ -53,8 +52,8 @@ final class StoreMove implements Part {
 
     @Override
     public void prepare(boolean isResumed, Runnable beforeWriting) {
-        facts = DatabaseFacts.of(database);
-        facts.shortage((int) sources.keySet().stream().filter(this::exists).count())
+        DatabaseFacts.of(database)
+                .shortage((int) sources.keySet().stream().filter(this::exists).count())
                 .ifPresent(text -> {
                     throw new UserError(ExitCode.CONFLICT, text);
                 });
@@ -110,7 +109,6 @@ final class StoreMove implements Part {
     @Override
     public void copy() {
         sources.keySet().stream().filter(this::exists).forEach(this::copy);
-        facts.risk().ifPresent(text -> progress.accept("warning: " + text));
     }
 
     private void copy(String service) {

@@ -3,6 +3,7 @@ package org.calx.venue.internal.readiness;
 import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
@@ -36,6 +37,11 @@ public record Readiness(List<Check> checks) {
                 .map(sites ->
                         file.overlaid(ConfigUtil.joinPath("sites", sites.self().name())))
                 .orElse(file);
+    }
+
+    /** Returns the ids of the accounts that {@code venue.conf} gives to the house. */
+    public static Set<Integer> houseAccounts(VenueFolder folder) {
+        return new Steps(folder, config(folder), Optional.empty()).houseAccounts();
     }
 
     static boolean isEnabled(ConfigFile file, String service) {

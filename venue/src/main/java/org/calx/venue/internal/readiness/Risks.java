@@ -19,6 +19,8 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.keys.KeyFiles;
 import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.settings.Safety;
+import org.calx.venue.internal.status.Protection;
 
 /** Settings that put money or data at risk. Most are safe defaults that {@code calx init} writes today, and that older folders lack. */
 final class Risks {
@@ -201,19 +203,28 @@ final class Risks {
                     "",
                     venueCommand("master-key rotate"));
         }
-        if (!file.has("backups")) {
-            add(
-                    "backups",
-                    "No backups are scheduled."
-                            + " Run calx venue backup key create FILE, and put the public key that it prints"
-                            + " in place of RECIPIENT. Restart after the edit.",
-                    "backups { folder = /mnt/backups, every = 6h, keep = 28, recipients = [\"RECIPIENT\"] }",
-                    command("up"));
+        if (!file.has("backups") && !file.has("archive")) {
+            add("backups", "No backups are scheduled.", "", venueCommand("backup configure --archive PLACE"));
         }
-        if (file.members("nodes").size() == 1 && file.whole("runtime.file-sync-level", 0, 2, 0) == 0) {
+        if (Files.exists(Protection.keyFile(folder))) {
+            add(
+                    "backup-key",
+                    "The key of the archive would be lost with this machine. Move " + Protection.keyFile(folder)
+                            + " to another.",
+                    "",
+                    "");
+        }
+        Safety safety = Safety.read(file);
+        if (safety.isTrial() || !safety.isEnforced()) {
+            edit(
+                    "safety",
+                    "The status passes even without a copy of the venue.",
+                    "safety { enforce = true, trial = false }");
+        }
+        if (file.whole("runtime.file-sync-level", 0, 2, 0) == 0) {
             add(
                     "file-sync",
-                    "A power cut can lose acknowledged commands of the only node. Restart after the edit.",
+                    "A power cut can lose acknowledged commands. Restart after the edit.",
                     "runtime.file-sync-level = 1",
                     command("up"));
         }

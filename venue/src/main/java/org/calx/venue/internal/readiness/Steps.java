@@ -17,9 +17,10 @@ import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueSender;
-import org.calx.venue.internal.backup.ArchiveState;
 import org.calx.venue.internal.readiness.Check.State;
 import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.status.DrillState;
+import org.calx.venue.internal.status.Protection;
 
 /** The steps of opening a venue. A step is done when its effect can be seen. */
 record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchange) {
@@ -40,7 +41,7 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
         if (rents) {
             steps.add(cards());
         }
-        steps.addAll(List.of(tax(), benchmark(), capital(), maker(), backup(), archive(), secondOperator()));
+        steps.addAll(List.of(tax(), benchmark(), capital(), maker(), archive(), backup(), secondOperator()));
         return steps;
     }
 
@@ -130,15 +131,10 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
     private Check archive() {
         return Check.step(
                 "archive",
-                State.of(ArchiveState.read(folder)
-                                .filter(state -> state.event() > 0)
-                                .isPresent()
-                        || file.has("sites")),
-                "Keep an archive elsewhere, or losing this machine loses all since the last backup."
-                        + " Run calx venue backup key create FILE, and put the public key that it prints"
-                        + " in place of RECIPIENT. Restart after the edit.",
-                "archive { folder = /mnt/archive, recipients = [\"RECIPIENT\"] }",
-                "calx up " + VenueFolder.quoted(folder.path()));
+                State.of(new Protection(folder, file).hasCopy()),
+                "Keep an encrypted archive in a bucket or on another disk, so that losing this machine costs only seconds.",
+                "",
+                operate("venue backup configure --archive PLACE"));
     }
 
     private Check job() {
@@ -258,7 +254,7 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
                         + operate("venue account deposit --account N --amount AMOUNT --currency " + firstCurrency()));
     }
 
-    private Set<Integer> houseAccounts() {
+    Set<Integer> houseAccounts() {
         Stream<String> funds = file.has(FUNDS)
                 ? file.names(FUNDS).stream().map(fund -> FUNDS + "." + ConfigUtil.joinPath(fund, "account"))
                 : Stream.empty();
@@ -278,7 +274,8 @@ record Steps(VenueFolder folder, ConfigFile file, Optional<ExchangeFacts> exchan
     private Check backup() {
         return Check.step(
                 "backup",
-                State.of(Proof.BACKUP.read(folder).isPresent()),
+                State.of(Proof.BACKUP.read(folder).isPresent()
+                        || DrillState.read(folder).passedMs() > 0),
                 "Take a backup, and keep it on another machine.",
                 "",
                 "calx venue backup create --dir " + VenueFolder.quoted(folder.path()) + " --out FILE");

@@ -105,6 +105,7 @@ public record Upkeep(
         S3Folder.ofFiles(file);
         ServiceState.database(file);
         ArchiveSettings.read(folder, file);
+        Safety.read(file);
         metricsAddress(file);
         return new Upkeep(
                 nodeText(file),

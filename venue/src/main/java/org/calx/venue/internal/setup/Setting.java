@@ -1,6 +1,8 @@
 package org.calx.venue.internal.setup;
 
 import com.typesafe.config.ConfigUtil;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,6 +16,7 @@ import org.calx.model.Currency;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.readiness.PublicAddress;
 import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.status.Protection;
 
 /** The sections of {@code venue.conf} that the console shows and changes. A form's fields are named like the section's keys. */
 public enum Setting {
@@ -76,6 +79,9 @@ public enum Setting {
         for (String code : file.has("products") ? file.names("products") : Set.<String>of()) {
             values.put("class." + code, file.text(ConfigUtil.joinPath("products", code, "class"), ""));
         }
+        values.put("archive.place", file.text("archive.url", file.text("archive.folder", "")));
+        Path keyFile = Protection.keyFile(folder);
+        values.put("archive.key-file", Files.exists(keyFile) ? keyFile.toString() : "");
         values.values().removeIf(String::isEmpty);
         return values;
     }

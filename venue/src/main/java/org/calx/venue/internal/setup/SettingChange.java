@@ -65,7 +65,8 @@ final class SettingChange implements AutoCloseable {
             case "bank" -> set(Setting.BANK, "." + currency());
             default ->
                 throw Form.wrong(
-                        "step", "must be name, address, mail, sign-up, bank, cards, tax, maker, provider or backup");
+                        "step",
+                        "must be name, address, mail, sign-up, bank, cards, tax, maker, provider, archive or backup");
         }
         form.requireNoOthers();
         values.keySet().forEach(this::requireEffect);

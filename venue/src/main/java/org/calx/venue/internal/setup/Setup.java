@@ -10,12 +10,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.model.OperatorCommand;
 import org.calx.service.PrivateFiles;
+import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.Deployment;
 import org.calx.venue.ProcessFiles;
 import org.calx.venue.SenderLock;
@@ -29,6 +31,7 @@ import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.readiness.PublicAddress;
 import org.calx.venue.internal.restore.LostStores;
 import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.status.Protection;
 
 /**
  * Takes a step for an operator whom the caller has verified. It holds no key: where a step needs commands, it returns them and leaves
@@ -47,7 +50,7 @@ public record Setup(VenueFolder folder, String mainClass, Function<VenueDefiniti
      * What has become of a step.
      *
      * @param unsigned the commands that must be carried out first; empty if the step is done
-     * @param file the backup that the step has written
+     * @param file the backup or the private key that the step has written
      */
     public record Outcome(List<OperatorCommand> unsigned, Optional<Path> file) {}
 
@@ -66,6 +69,9 @@ public record Setup(VenueFolder folder, String mainClass, Function<VenueDefiniti
         String step = form.text("step");
         if ("backup".equals(step)) {
             return backup(form);
+        }
+        if ("archive".equals(step)) {
+            return archive(form);
         }
         Outcome outcome;
         try (SenderLock _ = SenderLock.acquire(folder, VenueSender.OPERATOR.id());
@@ -101,9 +107,30 @@ public record Setup(VenueFolder folder, String mainClass, Function<VenueDefiniti
                 folder.path().resolveSibling(folder.path().getFileName() + "-backups"));
         PrivateFiles.restrict(shelf);
         Path file = shelf.resolve(FILE_TIME.format(Instant.now()) + ".zip");
-        BackupSchedule.runBackup(
-                folder, mainClass, List.of("backup", folder.path().toString(), "--out", file.toString()));
+        BackupSchedule.runCalx(
+                folder, mainClass, "backup", List.of("backup", folder.path().toString(), "--out", file.toString()));
         return new Outcome(List.of(), Optional.of(file));
+    }
+
+    /** No form names a recipient, and the private key stays on this machine. So the console alone cannot read the archive. */
+    private Outcome archive(Form form) throws IOException {
+        String place = form.text("place");
+        if (!place.startsWith("/") && !S3Folder.isAddress(place)) {
+            throw Form.wrong("place", "must be an absolute path or an address such as s3://bucket/folder");
+        }
+        Map<String, String> variables = new TreeMap<>();
+        form.optionalText("password").ifPresent(secret -> variables.put("AWS_SECRET_ACCESS_KEY", secret));
+        S3Folder.VARIABLES.forEach((field, variable) ->
+                form.optionalText(field).ifPresent(value -> variables.put(variable, value.strip())));
+        if (S3Folder.isAddress(place)
+                && !variables.keySet().containsAll(List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"))) {
+            throw Form.wrong("place", "needs a key ID and its secret");
+        }
+        form.requireNoOthers();
+        try (SenderLock _ = SenderLock.acquire(folder, VenueSender.OPERATOR.id())) {
+            new ArchiveSetup(place, List.of(), Optional.empty(), variables).apply(folder);
+        }
+        return new Outcome(List.of(), Optional.of(Protection.keyFile(folder)));
     }
 
     private static boolean setsUp(OperatorCommand command, int accountId) {

@@ -1,6 +1,7 @@
 package org.calx.venue.internal.status;
 
 import java.time.Instant;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,6 +26,9 @@ public enum StatusCheck {
     COLD,
     BACKUP,
     ARCHIVE,
+    NO_COPY,
+    DRILL,
+    LOG_SYNC,
     DATABASE,
     CERTIFICATE,
     ONE_HOST,
@@ -58,7 +62,10 @@ public enum StatusCheck {
                 case COLD -> ColdMover.problem(folder).filter(_ -> isRunning);
                 case BACKUP -> BackupSchedule.problem(folder, now).filter(_ -> isRunning);
                 case ARCHIVE -> ArchiveState.read(folder).filter(_ -> isRunning).flatMap(state -> state.problem(now));
-                case DATABASE -> isRunning ? DatabaseFacts.problem(folder) : Optional.empty();
+                case NO_COPY -> isRunning ? new Protection(folder).copyProblem() : Optional.empty();
+                case DRILL -> isRunning ? DrillState.problem(folder, now) : Optional.empty();
+                case LOG_SYNC -> isRunning ? new Protection(folder).logProblem() : Optional.empty();
+                case DATABASE -> isRunning ? new Protection(folder).databaseProblem() : Optional.empty();
                 case CERTIFICATE -> CertificateExpiry.problem(folder, now);
                 case ONE_HOST -> LocalState.problem(folder);
                 case HOST_SYNC -> HostSync.problem(folder).filter(_ -> isRunning);
@@ -68,7 +75,8 @@ public enum StatusCheck {
             };
         } catch (UserError e) {
             // A half-edited venue.conf says nothing about the running venue.
-            return this == CERTIFICATE || this == ONE_HOST || this == CALENDAR || this == DATABASE
+            return EnumSet.of(CERTIFICATE, ONE_HOST, CALENDAR, DATABASE, NO_COPY, DRILL, LOG_SYNC)
+                            .contains(this)
                     ? Optional.empty()
                     : Optional.of(e.getMessage());
         }

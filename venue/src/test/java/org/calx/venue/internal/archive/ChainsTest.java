@@ -16,7 +16,6 @@ import org.calx.app.UserError;
 import org.calx.venue.internal.age.AgeFile;
 import org.calx.venue.internal.age.AgeKeys;
 import org.calx.venue.internal.backup.ArchiveState;
-import org.calx.venue.internal.status.DatabaseFacts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -95,12 +94,10 @@ class ChainsTest {
     }
 
     @Test
-    void statusNamesALagAndAStandbyThatCanLoseCommits() {
+    void statusNamesALag() {
         ArchiveState state = new ArchiveState(0, 9, 0, "the disk is full", "");
         assertThat(state.problem(Instant.ofEpochSecond(15))).isEmpty();
         assertThat(state.problem(Instant.ofEpochSecond(16)).orElseThrow()).contains("the disk is full");
-        assertThat(new DatabaseFacts(1, false, true, 20).risk().orElseThrow()).contains("synchronous_standby_names");
-        assertThat(new DatabaseFacts(1, true, true, 20).risk()).isEmpty();
     }
 
     private Optional<Long> secondAt(long second, String timeline) throws IOException {

@@ -256,6 +256,15 @@ public final class S3Client implements AutoCloseable {
         }
     }
 
+    /** Returns the XML of a bucket's setting, such as {@code versioning}; empty if it has no lifecycle. */
+    String bucketSetting(String bucket, String name) throws IOException, InterruptedException {
+        Request request = new Request("GET", bucket, "", name + "=", Map.of(), null);
+        Answer answer = requests.send(request);
+        return element(answer.text(), "Code").startsWith("NoSuchLifecycle")
+                ? ""
+                : S3Requests.check(request, answer).text();
+    }
+
     private static long size(String digits, Request request) throws S3Exception {
         if (!digits.matches("\\d{1,18}")) {
             throw new S3Exception(0, "S3 states no size for " + request.address());

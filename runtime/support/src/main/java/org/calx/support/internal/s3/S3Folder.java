@@ -199,6 +199,20 @@ public final class S3Folder {
             });
         }
 
+        /** Writes an object and deletes it, and throws unless the bucket does both. */
+        public void probe() throws IOException {
+            String name = ".probe";
+            put(name, new byte[1]);
+            delete(name);
+            if (!list(name).isEmpty()) {
+                throw new IOException(address(name) + " is still there after its deletion");
+            }
+        }
+
+        String bucketSetting(String name) throws IOException {
+            return call(() -> client.bucketSetting(bucket, name));
+        }
+
         private static <T> T call(Call<T> call) throws IOException {
             try {
                 return call.run();

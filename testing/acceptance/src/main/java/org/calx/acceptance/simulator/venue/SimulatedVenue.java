@@ -145,7 +145,7 @@ public final class SimulatedVenue implements AutoCloseable {
     }
 
     private void open(String settings, Object... initOptions) {
-        calx("init", folder(), "--port", FIRST_PORT, "--http", HTTP_PORT, initOptions)
+        calx("init", folder(), "--trial", "--port", FIRST_PORT, "--http", HTTP_PORT, initOptions)
                 .orThrow();
         try {
             Files.writeString(folder().resolve("venue.conf"), settings, StandardOpenOption.APPEND);

@@ -1,0 +1,89 @@
+package org.calx.support.internal.s3;
+
+import static org.calx.support.internal.s3.S3Requests.element;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
+
+/** Judges by a bucket's versioning and lifecycle whether it deletes what the venue deletes, and nothing else. */
+public final class BucketRules {
+    private static final long TIMEOUT_S = 5;
+    private static final Pattern RULE = Pattern.compile("(?s)<Rule>.*?</Rule>");
+
+    /** A rule with one of these spares some deleted objects for good. */
+    private static final Pattern CONDITION = Pattern.compile("<Tag>|<(ObjectSize\\w+|NewerNoncurrentVersions)>[1-9]");
+
+    private static final String MISSING_RULE = """
+        {"Status": "Enabled", "Filter": {"Prefix": "%s"}, "NoncurrentVersionExpiration": {"NoncurrentDays": 7}, \
+        "Expiration": {"ExpiredObjectDeleteMarker": true}}""";
+
+    private BucketRules() {}
+
+    /** Asks a folder's bucket, and returns what is wrong or unknown, a line each. It waits a few seconds at most. */
+    public static List<String> warnings(S3Folder folder) {
+        FutureTask<List<String>> query = new FutureTask<>(() -> {
+            try (S3Folder.Session session = folder.open()) {
+                return judge(
+                        folder.address(""), session.bucketSetting("versioning"), session.bucketSetting("lifecycle"));
+            }
+        });
+        Environment.start(Thread.ofPlatform().daemon().name("bucket-rules").unstarted(query));
+        String unknown = "it is unknown whether " + folder.address("") + " really deletes: ";
+        try {
+            return Waits.get(query, TIMEOUT_S, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            return List.of(unknown + "its versioning and lifecycle cannot be read: "
+                    + e.getCause().getMessage());
+        } catch (TimeoutException _) {
+            return List.of(unknown + "it does not answer");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return List.of(unknown + "the query was interrupted");
+        } finally {
+            query.cancel(true);
+        }
+    }
+
+    static List<String> judge(String address, String versioningXml, String lifecycleXml) {
+        String prefix = address.replaceFirst("s3://[^/]+/", "");
+        List<String> rules = RULE.matcher(lifecycleXml)
+                .results()
+                .map(MatchResult::group)
+                .filter(rule -> "Enabled".equals(element(rule, "Status")))
+                .toList();
+        List<String> warnings = new ArrayList<>();
+        // A bucket whose versioning is suspended still keeps its earlier versions.
+        boolean hasVersions = element(versioningXml, "Status").matches("Enabled|Suspended");
+        if (hasVersions && rules.stream().noneMatch(rule -> removesVersions(rule, prefix))) {
+            warnings.add(address + " has versioning, so deleted data stays and is billed; add this lifecycle rule: "
+                    + MISSING_RULE.formatted(prefix));
+        }
+        if (rules.stream().anyMatch(rule -> expiresObjects(rule, prefix))) {
+            warnings.add("a lifecycle rule deletes objects in " + address
+                    + " that the venue still needs; remove its Expiration");
+        }
+        return warnings;
+    }
+
+    private static boolean removesVersions(String rule, String prefix) {
+        return prefix.startsWith(element(rule, "Prefix"))
+                && element(rule, "NoncurrentVersionExpiration").contains("<NoncurrentDays>")
+                && !CONDITION.matcher(rule).find();
+    }
+
+    /** The venue tags no object, so a rule for a tag never applies. */
+    private static boolean expiresObjects(String rule, String prefix) {
+        String rulePrefix = element(rule, "Prefix");
+        return (prefix.startsWith(rulePrefix) || rulePrefix.startsWith(prefix))
+                && element(rule, "Expiration").matches("(?s).*<(Days|Date)>[1-9].*")
+                && !rule.contains("<Tag>");
+    }
+}

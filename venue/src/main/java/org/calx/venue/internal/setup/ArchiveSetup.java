@@ -1,0 +1,135 @@
+package org.calx.venue.internal.setup;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.agrona.IoUtil;
+import org.calx.api.internal.file.StrictFiles;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.app.config.ConfigFile;
+import org.calx.support.internal.s3.BucketRules;
+import org.calx.support.internal.s3.S3Folder;
+import org.calx.venue.Sites;
+import org.calx.venue.VenueFolder;
+import org.calx.venue.internal.age.AgeKeys;
+import org.calx.venue.internal.folder.LiveMark;
+import org.calx.venue.internal.move.MoveSettings;
+import org.calx.venue.internal.settings.ArchiveSettings;
+import org.calx.venue.internal.settings.Upkeep;
+import org.calx.venue.internal.status.DrillState;
+import org.calx.venue.internal.status.Protection;
+
+/**
+ * Gives a venue its archive, backups, restore drills and their keys in one step.
+ *
+ * @param place an empty folder, or an address such as {@code s3://bucket/folder}
+ * @param recipients the operator's public keys; if there is none, a key is created
+ * @param role {@code instance} or {@code pod}, in place of a bucket's keys
+ * @param variables those of AWS's tools, for a bucket
+ */
+public record ArchiveSetup(
+        String place, List<String> recipients, Optional<String> role, Map<String, String> variables) {
+    private static final String SECRET_FILE = "keys/archive.secret";
+    private static final String BACKUPS = "backups";
+
+    /**
+     * Tests the place, and changes {@code venue.conf}. A failure leaves the venue as it was.
+     *
+     * @return what the operator should know, a line each
+     * @throws UserError if the venue has an archive, or the place is not empty or cannot be written
+     */
+    public List<String> apply(VenueFolder folder) {
+        LiveMark.refuseCopy(folder, "get an archive");
+        if (ArchiveSettings.read(folder).isPresent() || Sites.read(folder).isPresent()) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "this venue has an archive or a second site; edit the section archive in venue.conf");
+        }
+        List<Path> created = new ArrayList<>(
+                List.of(DrillState.keyFile(folder), folder.path().resolve(SECRET_FILE)));
+        try {
+            List<String> lines = configure(folder, created);
+            created.clear();
+            return lines;
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "the archive cannot be kept in " + place + ": " + e.getMessage(), e);
+        } finally {
+            created.forEach(file -> IoUtil.deleteIfExists(file.toFile()));
+        }
+    }
+
+    private List<String> configure(VenueFolder folder, List<Path> created) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("Archive: " + place + ", tested by scheduled restore drills."));
+        boolean isBucket = place.contains("://");
+        Map<String, String> archive = isBucket ? prepareBucket(folder, lines) : prepareFolder(folder, lines);
+        archive.replaceAll((_, value) -> ConfigEdit.text(value));
+
+        List<String> keys = new ArrayList<>(recipients);
+        if (keys.isEmpty()) {
+            Path keyFile = Protection.keyFile(folder);
+            keys.add(AgeKeys.create(keyFile));
+            created.add(keyFile);
+            lines.add("Move " + keyFile + " to another machine: without it, nothing can be restored.");
+        }
+        Map<String, String> values = new TreeMap<>();
+        if (!isBucket && Upkeep.read(folder).backups().isEmpty()) {
+            Path backups = Files.createDirectories(Path.of(place, BACKUPS))
+                    .toAbsolutePath()
+                    .normalize();
+            values.put(
+                    BACKUPS,
+                    "{ folder = %s, every = 1d, keep = 28, incremental = true, recipients = %s }"
+                            .formatted(ConfigEdit.text(backups.toString()), keys));
+        }
+        Files.deleteIfExists(DrillState.keyFile(folder));
+        keys.add(AgeKeys.create(DrillState.keyFile(folder)));
+        archive.put("recipients", keys.toString());
+        values.put(ArchiveSettings.KEY, ConfigEdit.section(archive));
+        try (ConfigEdit edit = new ConfigEdit(folder, values)) {
+            Upkeep.read(folder);
+            edit.keep();
+        }
+        return lines;
+    }
+
+    private Map<String, String> prepareFolder(VenueFolder folder, List<String> lines) throws IOException {
+        Path path = Path.of(place).toAbsolutePath().normalize();
+        if (new VenueFolder(path).path().startsWith(folder.path())) {
+            throw new IOException("it is inside the venue's folder");
+        }
+        if (!path.toFile().mkdirs() && !Files.isDirectory(path) || !Files.isWritable(path)) {
+            throw new IOException("it is not a writable folder; under systemd, add it to the unit's ReadWritePaths");
+        }
+        if (StrictFiles.list(path).stream().anyMatch(entry -> !entry.endsWith("lost+found"))) {
+            throw new IOException("it is not empty");
+        }
+        if (Protection.isOnOwnDisk(folder, path)) {
+            lines.add("Warning: that is the venue's own file system, so it does not count as a copy elsewhere.");
+        }
+        return new TreeMap<>(Map.of("folder", path.toString()));
+    }
+
+    private Map<String, String> prepareBucket(VenueFolder folder, List<String> lines) throws IOException {
+        if (!S3Folder.isAddress(place)) {
+            throw new IOException("it is not an address such as s3://bucket/folder");
+        }
+        ConfigFile file = Upkeep.ofOwnSite(folder);
+        Map<String, String> keys = new MoveSettings(folder, file, variables).access("--archive", role, SECRET_FILE);
+        keys.put("url", place);
+        S3Folder bucket = new S3Folder(file.with(ArchiveSettings.KEY, keys), ArchiveSettings.KEY);
+        try (S3Folder.Session session = bucket.open()) {
+            if (!session.list("").isEmpty()) {
+                throw new IOException("it is not empty");
+            }
+            session.probe();
+        }
+        BucketRules.warnings(bucket).forEach(text -> lines.add("Warning: " + text));
+        return keys;
+    }
+}
