@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.PrivateFiles;
@@ -33,8 +34,8 @@ final class FolderPrivacy {
 
     /** Older releases left the folder readable by all; that is changed once. @param notices takes what has changed */
     static void apply(VenueFolder folder, Consumer<String> notices) {
-        try (Stream<Path> listed = Files.list(folder.path())) {
-            List<Path> children = listed.sorted().toList();
+        try {
+            List<Path> children = StrictFiles.content(folder.path());
             children.stream().filter(FolderPrivacy::isInternal).forEach(PrivateFiles::restrict);
             PosixFileAttributes top = attributes(folder.path());
             if (top.permissions().contains(OTHERS_READ)) {

@@ -35,7 +35,7 @@ public final class LocalVenue implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private Runnable opening = this::open;
     private Runnable check = this::check;
-    private Runnable beforeNodesStop;
+    private volatile Runnable beforeNodesStop;
     private boolean hasGateways = true;
     private boolean isUpgrade;
     private Thread supervisor;
@@ -81,7 +81,7 @@ public final class LocalVenue implements AutoCloseable {
         return this;
     }
 
-    /** Sets work that runs after {@link #stop}, when only the nodes are left. Call it before {@link #start}. */
+    /** Sets work that runs after {@link #stop}, when only the nodes are left. With separate processes, call it before {@link #start}. */
     public LocalVenue beforeNodesStop(Runnable work) {
         processes.detachFromTerminal();
         beforeNodesStop = work;

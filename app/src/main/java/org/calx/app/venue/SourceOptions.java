@@ -17,6 +17,7 @@ import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.internal.archive.ArchiveReader;
+import org.calx.venue.internal.backup.BackupShelf;
 import org.calx.venue.internal.backup.BackupSource;
 import org.calx.venue.internal.backup.RestorePoint;
 import org.calx.venue.internal.restore.AbandonedTail;
@@ -59,6 +60,8 @@ final class SourceOptions implements AutoCloseable {
                         ExitCode.USAGE,
                         "--at and --timeline need an archive's folder or s3:// address, and " + place + " is none");
             }
+            BackupShelf.later(Path.of(place))
+                    .ifPresent(name -> System.err.println("calx: the last backup taken is " + name));
             return new BackupSource(Path.of(place), Optional.ofNullable(key));
         }
         if (key == null) {
@@ -105,12 +108,16 @@ final class SourceOptions implements AutoCloseable {
         } catch (IOException | UserError | DamagedFileException | StoreException e) {
             doubts = List.of("the archive cannot be read: " + e.getMessage());
         }
-        if (!doubts.isEmpty()) {
+        if (doubts.isEmpty()) {
+            System.out.println(
+                    "the archive ends in a clean stop within the last hour. If the venue was started again while"
+                            + " the archive was out of reach, all since then is missing, and revoked keys work again");
+        } else {
             String cause = String.join("; ", doubts);
             AbandonedTail.reportUnknown(folder, Instant.parse(point.manifest().created()), cause);
             System.err.printf("""
                     calx: %2$s.
-                      So keys, users and bank accounts that were removed since the backup are back, and freezes since then are lifted.
+                      So keys, users and bank accounts that were removed in that time are back, and freezes are lifted.
                       To repeat those commands before customers can connect: calx up --no-gateway %1$s
                       If you do not know which keys were revoked: calx venue key revoke-all --everyone --dir %1$s
                     """, VenueFolder.quoted(folder.path()), cause);

@@ -162,14 +162,15 @@ public final class UpCommand implements Callable<Integer> {
         LocalVenue venue = isUpgrade
                 ? LocalVenue.upgrading(folder, Main.class.getName(), UpCommand::notice, true)
                 : new LocalVenue(folder, Main.class.getName(), UpCommand::notice);
-        Ending ending = Ending.on(() -> {
-            ArchiveProcess.awaitPoint(folder);
-            venue.stop();
-        });
+        ArchiveProcess archive = new ArchiveProcess(folder, Main.class.getName(), UpCommand::notice);
+        Ending ending = Ending.on(venue::stop);
         host.onStarting(venue::stop);
         Runnable stopBackups = () -> {};
         try (venue;
                 OperateServer _ = OperateServer.start(folder.path(), Main::execute)) {
+            if (archive.isWanted()) {
+                venue.beforeNodesStop(archive::finish);
+            }
             if (!isUpgrade) {
                 // An upgrade may begin as soon as the processes are ready, and would take this for an older release.
                 Launch.note(folder, Main.class.getName());
@@ -181,7 +182,7 @@ public final class UpCommand implements Callable<Integer> {
                 return Optional.empty();
             }
             warmUp.join();
-            stopBackups = announce(folder, venue);
+            stopBackups = announce(folder, venue, archive);
             Optional<List<String>> next = awaitEndOrHandover(folder, venue);
             if (next.isPresent() && !isOneProcess && InProcess.current().isEmpty()) {
                 // The processes go on, for the new build to replace them one at a time.
@@ -196,7 +197,7 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     /** @return what stops the scheduled backups, the moving of cold files, the watch on idle stores and the venue's own provider */
-    private Runnable announce(VenueFolder folder, LocalVenue venue) {
+    private Runnable announce(VenueFolder folder, LocalVenue venue, ArchiveProcess archive) {
         Release.noteRunning(folder);
         boolean wasUpgrade = isUpgrade;
         if (isUpgrade) {
@@ -204,8 +205,8 @@ public final class UpCommand implements Callable<Integer> {
             Handover.complete(folder);
             isUpgrade = false;
         }
-        Runnable stopCopies =
-                new DrillSchedule(folder, Main.class.getName(), UpCommand::notice).start(() -> startCopies(folder));
+Runnable stopCopies =
+                new DrillSchedule(folder, Main.class.getName(), UpCommand::notice).start(() -> startCopies(folder, venue, archive));
         Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
@@ -230,9 +231,13 @@ public final class UpCommand implements Callable<Integer> {
     }
 
     /** Starts the scheduled backups and the archive, and returns what stops them. */
-    private static Runnable startCopies(VenueFolder folder) {
+    private static Runnable startCopies(VenueFolder folder, LocalVenue venue, ArchiveProcess archive) {
+if (archive.isWanted() && Deployment.isOneProcess(folder)) {
+// The archive may have been set up since the start.
+venue.beforeNodesStop(archive::finish);
+}
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
-        Runnable stopArchiving = ArchiveProcess.start(folder, Main.class.getName(), UpCommand::notice);
+        Runnable stopArchiving = archive.start();
         return () -> {
             stopArchiving.run();
             stopBackups.run();

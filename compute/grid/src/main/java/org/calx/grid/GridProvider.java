@@ -143,7 +143,7 @@ public final class GridProvider implements ServiceProvider {
                 () -> runtime.venue().keys(),
                 runtime.makers().people()::isClosed,
                 runtime.makers().people()::isStopped);
-        BucketMark.check(filesFolder(config), S3Folder.ofFiles(config));
+
         FileStore files = files(config, tickets, runtime.shares());
         Grid grid = new Grid(runtime, Settings.of(config), clock, countries);
         // First, because the parts keep the settings with which they are built.
@@ -216,6 +216,10 @@ public final class GridProvider implements ServiceProvider {
     }
 
     private static FileStore files(ConfigFile config, Tickets tickets, FairShares shares) {
+        BucketMark.check(filesFolder(config), S3Folder.ofFiles(config));
+        if (!config.has(S3Folder.FILES)) {
+            BucketMark.checkOutside(filesFolder(config), config.beside("."));
+        }
         long limitGib = config.has(Limits.SECTION) && !config.has("files-limit-gib")
                 ? MAX_FILES_LIMIT_GIB
                 : config.whole("files-limit-gib", 1, MAX_FILES_LIMIT_GIB, DEFAULT_FILES_LIMIT_GIB);

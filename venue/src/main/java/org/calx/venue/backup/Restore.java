@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.DamagedFileException;
@@ -34,6 +35,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.backup.BackupSource;
 import org.calx.venue.internal.backup.RestorePoint;
+import org.calx.venue.internal.backup.UnpackedLog;
 import org.calx.venue.internal.folder.Inventory;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.folder.ServiceState;
@@ -156,7 +158,7 @@ public final class Restore {
                 isDone = true;
                 return verified;
             } finally {
-                for (Path left : isDone ? List.<Path>of() : children(target)) {
+                for (Path left : isDone ? List.<Path>of() : StrictFiles.content(target)) {
                     IoUtil.delete(left.toFile(), true);
                 }
             }
@@ -167,11 +169,7 @@ public final class Restore {
 
     /** A stopped node's digests at an event, as text. @throws UserError if its log does not have a command that ends there */
     public static List<String> digestsAt(StoppedNode node, long event) {
-        try {
-            return node.digestsAt(event).stream().map(Restore::text).toList();
-        } catch (IllegalArgumentException e) {
-            throw new UserError(ExitCode.NOT_FOUND, "no digest at event " + event + ": " + e.getMessage(), e);
-        }
+        return UnpackedLog.of(node).digests(event);
     }
 
     static String text(long digest) {
@@ -181,22 +179,19 @@ public final class Restore {
     private static Verified check(BackupSource source, Path unpacked, Optional<Long> event) throws IOException {
         Path file = source.file();
         Manifest manifest = BackupFile.unpack(source, unpacked);
-        try (StoppedNode node = StoppedNode.open(unpacked.resolve(Manifest.NODE))) {
-            List<String> replayed = digestsAt(node, manifest.event());
+        try (UnpackedLog log = UnpackedLog.open(unpacked.resolve(Manifest.NODE))) {
+            List<String> replayed = log.digests(manifest.event());
             if (!replayed.contains(manifest.digest())) {
                 throw new UserError(
                         ExitCode.FAILED,
                         "%s replays to digest %s at event %d, but the venue had %s"
                                 .formatted(file, replayed.getFirst(), manifest.event(), manifest.digest()));
             }
-            long lastEvent = node.state().lastEventSequence();
+            long lastEvent = log.lastEvent().getAsLong();
             for (Map.Entry<String, Long> store : manifest.stores().entrySet()) {
                 checkStore(file, copyOf(unpacked, store.getKey()), store.getValue(), lastEvent);
             }
-            return new Verified(
-                    manifest,
-                    lastEvent,
-                    event.map(named -> digestsAt(node, named)).orElse(List.of()));
+            return new Verified(manifest, lastEvent, event.map(log::digests).orElse(List.of()));
         } catch (DamagedFileException | StoreException e) {
             throw new UserError(ExitCode.FAILED, file + " is damaged: " + e.getMessage(), e);
         }
@@ -265,7 +260,7 @@ public final class Restore {
     }
 
     private static void installFiles(Path unpacked, VenueFolder folder) throws IOException {
-        for (Path file : children(unpacked.resolve(Manifest.FILES))) {
+        for (Path file : StrictFiles.content(unpacked.resolve(Manifest.FILES))) {
             DurableFiles.publishNew(file, folder.path().resolve(file.getFileName()));
         }
     }
@@ -349,14 +344,8 @@ public final class Restore {
     /** @throws UserError if something exists there, other than an empty folder */
     public static void requireEmpty(Path target) throws IOException {
         if (Files.exists(target)
-                && (!Files.isDirectory(target) || !children(target).isEmpty())) {
+                && (!Files.isDirectory(target) || !StrictFiles.content(target).isEmpty())) {
             throw new UserError(ExitCode.CONFLICT, target + " is not an empty folder; move it away or choose another");
-        }
-    }
-
-    private static List<Path> children(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.toList();
         }
     }
 

@@ -134,6 +134,7 @@ public final class Promotion {
             if (!isAtEnd) {
                 LossMark.write(folder, GapKind.TAKEOVER);
             }
+            IoUtil.deleteIfExists(LiveMark.timelineFile(folder).toFile());
             return finish(state, old, applied, decision, isAtEnd);
         } catch (IOException | IllegalStateException e) {
             throw new UserError(

@@ -170,7 +170,47 @@ class BucketStorageTest {
         assertThat(server.objects.keySet()).allMatch(key -> key.startsWith("v/job-files/"));
     }
 
-    private FileStore onHost(String name) {
+    @Test
+    void aBackupWithAWrongClockKeepsItsFilesToo() throws IOException {
+        Instant now = Instant.parse("2027-01-15T10:00:00Z");
+        server.dateAll(now);
+        try (S3Folder.Session session = bucket.orElseThrow().open()) {
+            FileHolds holds = new FileHolds(session);
+            for (long wrongMs : new long[] {now.toEpochMilli() + 3_000_000, now.toEpochMilli() - 3_000_000}) {
+                session.put("piece", WEIGHTS);
+                holds.add(new FileHolds.Hold("manual", wrongMs, wrongMs + 1_000, 1));
+                holds.beforeDeletion("piece", holds.list(), now.plusSeconds(60).toEpochMilli());
+                session.delete("piece");
+
+                assertThat(holds.bringBack(wrongMs + 500)).isOne();
+                server.objects.clear();
+            }
+        }
+    }
+
+    @Test
+    void aFolderOutsideTheVenueIsNotStartedAgainOnABareMountPoint() throws IOException {
+        Path disk = folder.resolve("disk");
+        Path run = folder.resolve("venue/run");
+        BucketMark.checkOutside(disk, run);
+        Files.move(disk, folder.resolve("unmounted"));
+
+        assertThatThrownBy(() -> BucketMark.checkOutside(disk, run)).hasMessageContaining("mount its disk");
+        assertThat(disk).doesNotExist();
+    }
+
+    @Test
+void erasureTakesEveryCheckpointOutOfTheBucket() throws IOException {
+FileStore store = onHost("a");
+store.retainArchives(ALICE, SPACE, List.of(upload(store, WEIGHTS), upload(store, new byte[] {4})));
+assertThat(server.objects).isNotEmpty();
+
+store.erase(ALICE);
+
+Poll.until("the bucket is empty", () -> store.problem().isEmpty() && server.objects.isEmpty());
+}
+
+private FileStore onHost(String name) {
         return new FileStore(folder.resolve(name), 1 << 20, new Tickets(Instant::now), new FairShares(), bucket);
     }
 

@@ -52,7 +52,17 @@ class ArchiveTest {
             Files.delete(live.resolve("large.txt"));
             awaitPoint(live);
             assertThat(Calx.run("status", live).out()).containsPattern("archive: [\\d.]+ s behind");
+            assertThat(Calx.run("restore", archive, temp.resolve("unclean"), "--key", key)
+                            .err())
+                    .contains("without a clean stop", " s ago", "revoke-all");
+            Files.writeString(live.resolve("last.txt"), "just before the stop");
         }
+
+        Path newDisk = Files.createDirectories(temp.resolve("disk/lost+found")).getParent();
+        Calx.Result clean = Calx.run("restore", archive, newDisk, "--key", key);
+        assertThat(clean.out()).as(clean.err()).contains("ends in a clean stop");
+        assertThat(clean.err()).doesNotContain("revoke-all");
+        assertThat(newDisk.resolve("last.txt")).exists();
 
         assertThat(Calx.run("restore", archive, copy, "--key", key, "--at", "2020-01-01T00:00Z")
                         .err())

@@ -7,6 +7,7 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
@@ -18,6 +19,7 @@ public final class MemoryBucket implements AutoCloseable {
     public final Map<String, byte[]> objects = new ConcurrentSkipListMap<>();
 
     private final HttpServer server;
+    private volatile String modified = "";
     private volatile Predicate<String> isDenied = _ -> false;
 
     /** Listens at a free port of this machine. */
@@ -39,6 +41,11 @@ public final class MemoryBucket implements AutoCloseable {
     /** Rejects the requests that match, each given as {@code VERB KEY}. */
     public void deny(Predicate<String> requests) {
         isDenied = requests;
+    }
+
+    /** Lists every object as written at this time. */
+    public void dateAll(Instant time) {
+        modified = "<LastModified>" + time + "</LastModified>";
     }
 
     private void answer(HttpExchange exchange) throws IOException {
@@ -67,8 +74,8 @@ public final class MemoryBucket implements AutoCloseable {
     private byte[] list(String prefix) {
         return objects.entrySet().stream()
                 .filter(object -> object.getKey().startsWith(prefix))
-                .map(object -> "<Contents><Key>%s</Key><Size>%d</Size></Contents>"
-                        .formatted(object.getKey(), object.getValue().length))
+                .map(object -> "<Contents><Key>%s</Key><Size>%d</Size>%s</Contents>"
+                        .formatted(object.getKey(), object.getValue().length, modified))
                 .collect(Collectors.joining("", "<ListBucketResult>", "</ListBucketResult>"))
                 .getBytes(StandardCharsets.UTF_8);
     }

@@ -2,16 +2,19 @@ package org.calx.venue.internal.archive;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
+import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.store.ChangeLog;
@@ -30,7 +33,8 @@ import org.calx.venue.internal.settings.ArchiveSettings;
 
 /**
  * Keeps the {@link Archiver} running while {@code calx up} runs. It is a process of its own, since closing a file in the venue's process
- * would release that process's locks on it. It ends when its standard input does, so it never outlives a killed venue.
+ * would release that process's locks on it. It ends when its standard input does, so it never outlives a killed venue. A byte
+ * there asks for the last point.
  */
 public final class ArchiveProcess {
     /** The option of {@code calx backup} that runs it. */
@@ -38,20 +42,38 @@ public final class ArchiveProcess {
 
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration LAST_POINT_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration LAST_POINT_CHECK = Duration.ofMillis(50);
+    private static final String NO_LAST_POINT = "the archive may lack the venue's last work; see log/archive.log";
     private static final long HEAP_BYTES = 512L << 20;
 
-    private ArchiveProcess() {}
+    private final VenueFolder folder;
+    private final String mainClass;
+    private final Consumer<String> notices;
+    private volatile Process running;
+    private volatile boolean isFinished;
+
+    /**
+     * Starts nothing yet.
+     *
+     * @param mainClass of the {@code calx} command
+     */
+    public ArchiveProcess(VenueFolder folder, String mainClass, Consumer<String> notices) {
+        this.folder = folder;
+        this.mainClass = mainClass;
+        this.notices = notices;
+    }
+
+    /** Returns whether this machine archives. */
+    public boolean isWanted() {
+        return ArchiveSettings.read(folder).isPresent() && ArchiveSettings.isTaker(folder);
+    }
 
     /**
      * Starts it if this machine archives. A copy waits until it goes live.
      *
-     * @param mainClass of the {@code calx} command
      * @return what stops it
      */
-    public static Runnable start(VenueFolder folder, String mainClass, Consumer<String> notices) {
-        if (ArchiveSettings.read(folder).isEmpty() || !ArchiveSettings.isTaker(folder)) {
+    public Runnable start() {
+        if (!isWanted()) {
             switchOff(folder, notices);
             return () -> {};
         }
@@ -59,8 +81,8 @@ public final class ArchiveProcess {
         Thread thread =
                 Environment.start(Thread.ofPlatform().daemon().name("archive").unstarted(() -> {
                     try {
-                        while (true) {
-                            runOnce(folder, mainClass, notices);
+                        while (!isFinished) {
+                            runOnce();
                             Waits.sleep(RETRY);
                         }
                     } catch (InterruptedException _) {
@@ -77,20 +99,26 @@ public final class ArchiveProcess {
         };
     }
 
-    /** Waits a few seconds at most until a working archive has all that has happened so far. Call it before the venue stops. */
-    public static void awaitPoint(VenueFolder folder) {
-        long askedMs = Environment.currentTimeMillis();
-        long deadlineNs = Environment.nanoTime() + LAST_POINT_TIMEOUT.toNanos();
-        while (Environment.nanoTime() - deadlineNs < 0
-                && ArchiveState.read(folder)
-                        .filter(state -> state.event() > 0 && state.error().isEmpty() && state.asOfMs() < askedMs)
-                        .isPresent()) {
-            Waits.parkNanos(LAST_POINT_CHECK.toNanos());
+    /** Has the last point written, and waits a few seconds for that. Call it when only the nodes still run. */
+    public void finish() {
+        isFinished = true;
+        if (running == null) {
+            return;
+        }
+        try (OutputStream toArchiver = running.getOutputStream()) {
+            toArchiver.write('\n');
+            toArchiver.flush();
+            if (!running.waitFor(STOP_TIMEOUT) || running.exitValue() != ExitCode.OK) {
+                notices.accept(NO_LAST_POINT);
+            }
+        } catch (IOException _) {
+            notices.accept(NO_LAST_POINT);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private static void runOnce(VenueFolder folder, String mainClass, Consumer<String> notices)
-            throws InterruptedException {
+    private void runOnce() throws InterruptedException {
         try {
             if (LiveMark.isCopy(folder)) {
                 return;
@@ -109,8 +137,12 @@ public final class ArchiveProcess {
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
+            running = process;
             try {
                 int exitCode = process.waitFor();
+                if (isFinished) {
+                    return;
+                }
                 String cause =
                         Files.readAllLines(log).reversed().stream().findFirst().orElse("exit code " + exitCode);
                 ArchiveState last = ArchiveState.read(folder).orElseGet(ArchiveState::starting);
@@ -147,16 +179,21 @@ public final class ArchiveProcess {
      */
     public static void run(VenueFolder folder, InputStream fromParent, Consumer<String> notices) {
         CountDownLatch stop = new CountDownLatch(1);
+        AtomicBoolean hasStopped = new AtomicBoolean();
         Environment.start(Thread.ofPlatform().daemon().unstarted(() -> {
-            CloseHelper.quietClose(fromParent::readAllBytes);
+            CloseHelper.quietClose(() -> hasStopped.set(fromParent.read() >= 0));
             stop.countDown();
         }));
+        // Ctrl-C reaches this process too, which must go on until the last point.
+        Ending ending = Ending.on(() -> {});
         try {
-            Archiver.run(folder, stop, text -> notices.accept(Environment.now() + " " + text));
+            Archiver.run(folder, stop, hasStopped::get, text -> notices.accept(Environment.now() + " " + text));
         } catch (IOException e) {
-            throw new UserError(ExitCode.FAILED, "the archive cannot be opened: " + e, e);
+            throw new UserError(ExitCode.FAILED, "the archive cannot be written: " + e, e);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } finally {
+            ending.close();
         }
     }
 }

@@ -3,16 +3,16 @@ package org.calx.venue.internal.archive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.Set;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
@@ -25,11 +25,12 @@ import org.calx.venue.internal.settings.ArchiveSettings;
 
 /** Finds a point of an archive, and offers it as a backup. It changes nothing in the archive. */
 public final class ArchiveReader implements AutoCloseable {
-    /** The first host alone has the founding operator's key, so another's point must be this much later to be preferred. */
-    private static final long FIRST_HOST_LEAD_MS = 2_500;
+    /** A venue that starts while its archive is out of reach cannot say so there. After a longer stop, that is likely. */
+    private static final Duration MAX_TRUSTED_STOP = Duration.ofHours(1);
 
     private final Shelf shelf;
     private final Path keyFile;
+    private PointSearch search;
     private Chain.Link chosen;
 
     ArchiveReader(Shelf shelf, Path keyFile) {
@@ -71,7 +72,7 @@ public final class ArchiveReader implements AutoCloseable {
      * @throws UserError if there is none
      */
     public BackupSource at(Optional<Instant> time, Optional<String> timeline) throws IOException {
-        Optional<Chain.Link> found = find(time.map(Instant::toEpochMilli).orElse(Long.MAX_VALUE), timeline);
+        Optional<Chain.Link> found = find(time.map(Instant::toEpochMilli).orElse(PointSearch.END), timeline);
         if (found.isEmpty()) {
             List<String> lines = timelines();
             throw new UserError(
@@ -86,46 +87,24 @@ public final class ArchiveReader implements AutoCloseable {
     }
 
     Optional<Chain.Link> find(long timeMs, Optional<String> timeline) throws IOException {
-        List<Chain> chains = Chain.in(shelf, Chain.BASES);
-        // A replaced venue that runs on by mistake must not win by starting a chain.
-        List<String> byAge = chains.stream().map(Chain::timeline).distinct().toList();
-        Map<Integer, Chain.Link> byHost = new TreeMap<>();
-        for (String each : timeline.map(List::of).orElse(byAge.reversed())) {
-            List<Chain> own = chains.reversed().stream()
-                    .filter(chain -> chain.timeline().equals(each)
-                            && chain.startMs() <= timeMs
-                            && !byHost.containsKey(chain.host()))
-                    .toList();
-            // A chain goes on while the next one's base is written.
-            for (Chain chain : own.subList(0, Math.min(2, own.size()))) {
-                Optional.ofNullable(chain.links(shelf).floorEntry(timeMs))
-                        .ifPresent(link -> byHost.merge(
-                                chain.host(),
-                                link.getValue(),
-                                (one, other) -> one.timeMs() >= other.timeMs() ? one : other));
-            }
-        }
-        return byHost.values().stream()
-                .max(Comparator.comparingLong(
-                        link -> link.timeMs() + (link.chain().host() == 0 ? FIRST_HOST_LEAD_MS : 0)));
+        return timeline.isPresent() ? search().find(timeMs, timeline.get()) : search().find(timeMs);
+    }
+
+    private PointSearch search() throws IOException {
+        search = search == null ? new PointSearch(shelf, keyFile) : search;
+        return search;
     }
 
     /** A line for each timeline with the times that it covers, oldest first. */
     public List<String> timelines() throws IOException {
         Map<String, String> lines = new LinkedHashMap<>();
-        for (Chain chain : Chain.in(shelf, Chain.BASES)) {
-            Long firstMs = lines.containsKey(chain.timeline())
-                    ? null
-                    : chain.links(shelf).ceilingKey(0L);
-            if (firstMs != null) {
-                long lastMs = find(Long.MAX_VALUE, Optional.of(chain.timeline()))
-                        .map(Chain.Link::timeMs)
-                        .orElse(firstMs);
-                lines.put(
-                        chain.timeline(),
-                        "timeline %s from %s to %s"
-                                .formatted(
-                                        chain.timeline(), Instant.ofEpochMilli(firstMs), Instant.ofEpochMilli(lastMs)));
+        for (Chain chain : search().lineage.begun()) {
+            if (!lines.containsKey(chain.timeline()) && !search.links(chain).isEmpty()) {
+                Instant first = Instant.ofEpochMilli(search.links(chain).firstKey());
+                Instant last = search.find(PointSearch.END, chain.timeline())
+                        .orElseThrow()
+                        .time();
+                lines.put(chain.timeline(), "timeline %s from %s to %s".formatted(chain.timeline(), first, last));
             }
         }
         return List.copyOf(lines.values());
@@ -135,7 +114,7 @@ public final class ArchiveReader implements AutoCloseable {
      * What the archive has after a restored point.
      *
      * @param commands how many have been saved; empty if it has no later point
-     * @param doubts why some history is not among them, a sentence each
+     * @param doubts why some history is not among them, a sentence each. Without any, the archive ends in a clean stop
      */
     public record Abandoned(OptionalLong commands, List<String> doubts) {}
 
@@ -144,36 +123,67 @@ public final class ArchiveReader implements AutoCloseable {
      * that went on from that one's end. One that branched off earlier may have booked the same payments again, so it is only named.
      */
     public Abandoned saveAbandoned(VenueFolder restored, Restore.Verified point) throws IOException {
-        long reachedMs = Instant.parse(point.manifest().created()).toEpochMilli();
-        List<String> doubts = new ArrayList<>();
-        Optional<Chain.Link> start = chosen == null ? find(reachedMs, Optional.empty()) : Optional.of(chosen);
-        List<Chain.Link> ends = new ArrayList<>();
-        for (String timeline : Stream.concat(
-                        start.map(Chain.Link::chain).stream(), Chain.in(shelf, Chain.BASES).stream())
-                .map(Chain::timeline)
-                .distinct()
-                .toList()) {
-            find(Long.MAX_VALUE, Optional.of(timeline)).ifPresent(ends::add);
+        long pointMs = Instant.parse(point.manifest().created()).toEpochMilli();
+        Optional<Chain.Link> last = search().find(PointSearch.END);
+        if (last.isEmpty()) {
+            return new Abandoned(OptionalLong.empty(), List.of("the archive has nothing after the backup"));
         }
+        Chain.Link reached = chosen == null ? search.find(pointMs).orElse(last.get()) : chosen;
+        Set<String> timelines = new LinkedHashSet<>(List.of(reached.chain().timeline()));
+        timelines.addAll(search.lineage.timelines());
+        Set<String> doubts = new LinkedHashSet<>();
         try (LaterHistory later = new LaterHistory(restored, point)) {
-            for (Chain.Link end : ends) {
-                // Another host's timeline that ends at about the same time is the same history.
-                if (end.timeMs() > reachedMs + (end.equals(ends.getFirst()) ? 0 : FIRST_HOST_LEAD_MS)) {
+            for (String timeline : timelines) {
+                Chain.Link end = search.find(PointSearch.END, timeline).orElse(null);
+                if (end != null && (end.equals(last.get()) || mayContinue(end, reached))) {
                     try {
-                        later.extend(folder -> Unpacking.run(shelf, end, keyFile, folder, false));
-                        reachedMs = end.timeMs();
+                        if (!end.equals(chosen)) {
+                            later.extend(folder -> Unpacking.run(shelf, end, keyFile, folder, false));
+                        }
+                        reached = end;
                     } catch (UserError e) {
-                        doubts.add("the archive's timeline " + end.chain().timeline() + " is not compared: "
-                                + e.getMessage());
+                        doubts.add("the archive's timeline " + timeline + " is not compared: " + e.getMessage());
                     }
+                    doubtAfter(end, end.equals(last.get())).ifPresent(doubts::add);
                 }
             }
-            OptionalLong commands = later.publish();
-            if (commands.isEmpty() && chosen == null && doubts.isEmpty()) {
-                doubts.add("the archive has nothing after the backup");
-            }
-            return new Abandoned(commands, doubts);
+            return new Abandoned(later.publish(), List.copyOf(doubts));
         }
+    }
+
+    /** Digests decide whether it does. Another host's timeline that ends at about the same time is the same history. */
+    private boolean mayContinue(Chain.Link end, Chain.Link reached) {
+        return end.chain().timeline().equals(reached.chain().timeline())
+                || search.lineage.replaces(end.chain(), reached.chain())
+                || end.timeMs() > reached.timeMs() + PointSearch.FIRST_HOST_LEAD_MS;
+    }
+
+    /** Says what may be missing after a timeline's last point; empty after a clean stop. */
+    private Optional<String> doubtAfter(Chain.Link end, boolean isLast) {
+        Optional<Point.Progress> progress = search.read(end).map(Point::progress);
+        List<Chain> begun = isLast
+                ? search.lineage.begun()
+                : search.lineage.begun(end.chain().timeline());
+        boolean isClean = progress.filter(Point.Progress::stopped).isPresent()
+                && begun.getLast().equals(end.chain());
+        Duration age = Duration.between(end.time(), Environment.now());
+        if (isClean && (!isLast || age.abs().compareTo(MAX_TRUSTED_STOP) <= 0)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "the archive's timeline %s ends at %s (%s%s) %s, so all that the venue did after that is missing"
+                        .formatted(
+                                end.chain().timeline(),
+                                end.time(),
+                                progress.map(known -> "event " + known.event() + ", ")
+                                        .orElse(""),
+                                age.isNegative()
+                                        ? "by a clock ahead of this one"
+                                        : "%d h %d min %d s ago"
+                                                .formatted(age.toHours(), age.toMinutesPart(), age.toSecondsPart()),
+                                isClean
+                                        ? "in a stop after which the venue may have started without its archive"
+                                        : "without a clean stop"));
     }
 
     @Override

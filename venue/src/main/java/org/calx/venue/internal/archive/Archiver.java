@@ -10,7 +10,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
@@ -31,7 +33,7 @@ public final class Archiver {
 
     private final VenueFolder folder;
     private final ArchiveSettings settings;
-    private final Shelf shelf;
+    private final ArchivePlace place;
     private final Consumer<String> notices;
     private ChainWriter writer;
     private Future<ChainWriter> successor;
@@ -42,13 +44,11 @@ public final class Archiver {
     private long renewalAllowedNs = Environment.nanoTime();
     private volatile String upkeepError = "";
 
-    private Archiver(VenueFolder folder, ArchiveSettings settings, Shelf shelf, Consumer<String> notices)
-            throws IOException {
+    private Archiver(VenueFolder folder, ArchiveSettings settings, ArchivePlace place, Consumer<String> notices) {
         this.folder = folder;
         this.settings = settings;
-        this.shelf = shelf;
+        this.place = place;
         this.notices = notices;
-        writer = new ChainWriter(folder, settings, shelf);
         state = ArchiveState.read(folder).orElseGet(ArchiveState::starting);
     }
 
@@ -56,30 +56,47 @@ public final class Archiver {
      * Archives a running venue.
      *
      * @param stop ends it
+     * @param hasStopped is asked at the end whether only the nodes still run, in which case a last point is written
      * @throws UserError if the venue has no archive, or is a copy
      */
-    public static void run(VenueFolder folder, CountDownLatch stop, Consumer<String> notices)
+    public static void run(
+            VenueFolder folder, CountDownLatch stop, BooleanSupplier hasStopped, Consumer<String> notices)
             throws IOException, InterruptedException {
         LiveMark.refuseCopy(folder, "write to the archive");
         ArchiveSettings settings = ArchiveSettings.read(folder)
                 .orElseThrow(() -> new UserError(ExitCode.USAGE, folder.config() + " has no section archive"));
         IoUtil.delete(ChainWriter.drafts(folder).toFile(), true);
-        try (Shelf shelf = Shelf.of(settings)) {
-            Archiver archiver = new Archiver(folder, settings, shelf, notices);
+        try (ArchivePlace place = new ArchivePlace(folder, settings)) {
+            Archiver archiver = new Archiver(folder, settings, place, notices);
             long dueNs;
             do {
                 long startNs = Environment.nanoTime();
                 dueNs = archiver.step() ? startNs : startNs + INTERVAL.toNanos();
             } while (!Waits.await(stop, dueNs - Environment.nanoTime(), TimeUnit.NANOSECONDS));
-            archiver.writer.close();
+            archiver.finish(hasStopped.getAsBoolean());
+        }
+    }
+
+    private void finish(boolean hasStopped) throws IOException {
+        try (ChainWriter last = writer) {
+            boolean isDue = hasStopped && last != null;
+            while (isDue) {
+                last.onStopped();
+                isDue = last.write().waitingFiles() > 0;
+            }
         }
     }
 
     /** Returns whether files are waiting. */
     private boolean step() {
+        long nowNs = Environment.nanoTime();
         String error = "";
         ArchiveState reached = state;
         try {
+            boolean isInDoubt = !state.error().isEmpty() || nowNs - upkeepDueNs >= 0;
+            if (writer == null || isInDoubt && successor == null && writer.hasLostBase()) {
+                replaceWriter(new ChainWriter(folder, settings, place));
+            }
             reached = writer.write();
         } catch (IOException | RuntimeException e) {
             error = message(e);
@@ -90,26 +107,30 @@ public final class Archiver {
         state = new ArchiveState(reached.asOfMs(), reached.event(), reached.waitingFiles(), error, upkeepError);
         try {
             state.write(folder);
-            keepUp(error.isEmpty());
+            keepUp(error.isEmpty(), nowNs);
         } catch (IOException | RuntimeException e) {
             notices.accept(message(e));
         }
         return error.isEmpty() && state.waitingFiles() > 0;
     }
 
-    private void keepUp(boolean isWorking) throws IOException {
-        long nowNs = Environment.nanoTime();
+    private void replaceWriter(ChainWriter next) {
+        CloseHelper.close(writer);
+        writer = next;
+    }
+
+    private void keepUp(boolean isWorking, long nowNs) {
         if (successor != null && successor.isDone()) {
             if (successor.state() == Future.State.SUCCESS) {
-                writer.close();
-                writer = successor.resultNow();
+                replaceWriter(successor.resultNow());
             } else {
                 renewalAllowedNs = nowNs + RENEWAL_RETRY.toNanos();
             }
             successor = null;
+            return;
         }
         // The next chain needs the changes since its own base, so none are trimmed meanwhile.
-        if (successor != null || nowNs - upkeepDueNs < 0) {
+        if (writer == null || successor != null || nowNs - upkeepDueNs < 0) {
             return;
         }
         upkeepDueNs = nowNs + UPKEEP_INTERVAL.toNanos();
@@ -118,12 +139,15 @@ public final class Archiver {
             return;
         }
         Chain chain = writer.chain();
-        boolean isOld = Math.abs(Environment.currentTimeMillis() - chain.startMs())
-                > settings.baseEvery().toMillis();
-        // Points are of no use once their base has gone, as with a disk that is no longer mounted.
-        if (chain.equals(pruned)
-                && nowNs - renewalAllowedNs >= 0
-                && (isOld || !Chain.in(shelf, Chain.BASES).contains(chain))) {
+        try {
+            place.requireLead(chain);
+        } catch (IOException e) {
+            upkeepError = message(e);
+            // The next pruning clears the error.
+            pruned = null;
+            return;
+        }
+        if (chain.equals(pruned) && nowNs - renewalAllowedNs >= 0 && writer.isOld()) {
             successor = inBackground(this::beginChain);
         } else if (!chain.equals(pruned) || pruning.state() == Future.State.FAILED) {
             pruned = chain;
@@ -132,11 +156,11 @@ public final class Archiver {
     }
 
     private ChainWriter beginChain() throws IOException {
-        ChainWriter next = new ChainWriter(folder, settings, shelf);
+        ChainWriter next = new ChainWriter(folder, settings, place);
         try {
-            next.write();
+            next.writeUnlisted();
             // This one has all that has happened during the base.
-            next.write();
+            next.writeUnlisted();
             return next;
         } catch (IOException | RuntimeException e) {
             next.close();
@@ -150,7 +174,7 @@ public final class Archiver {
             throw new IOException(gap.get());
         }
         long oldestMs = Environment.currentTimeMillis() - settings.keep().toMillis();
-        List<Chain> kept = Pruning.run(shelf, oldestMs);
+        List<Chain> kept = Pruning.run(place.shelf, settings.keep(), settings.baseEvery());
         HeldFiles.use(
                 folder,
                 holds -> holds.release(hold -> hold.fromMs() < oldestMs

@@ -1,6 +1,7 @@
 package org.calx.venue.internal.archive;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -35,6 +36,10 @@ record Chain(long startMs, String venue, String timeline, int host) {
      * @param parentMs 0 for the base
      */
     record Link(Chain chain, long timeMs, long parentMs, long bytes) {
+        Instant time() {
+            return Instant.ofEpochMilli(timeMs);
+        }
+
         String name() {
             return chain.folder() + timeMs + "-" + parentMs + ".age";
         }

@@ -18,7 +18,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.app.UserError;
 import org.calx.support.internal.reads.ReadLog;
 import org.calx.support.internal.s3.FileHolds;
-import org.calx.venue.JsonFile;
+import org.calx.venue.Sites;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Manifest;
@@ -28,21 +28,19 @@ import org.calx.venue.internal.backup.ColdGaps;
 import org.calx.venue.internal.backup.HeldFiles;
 import org.calx.venue.internal.folder.Inventory;
 import org.calx.venue.internal.folder.Release;
-import org.calx.venue.internal.folder.Roster;
 import org.calx.venue.internal.keys.KeyFiles;
 import org.calx.venue.internal.settings.ArchiveSettings;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Writes one chain. After a failure, the next point has all that the failed one had. One thread at a time uses it. */
-final class ChainWriter implements AutoCloseable {
-    private static final int ID_LENGTH = 8;
+public final class ChainWriter implements AutoCloseable {
 
     /** How long a chain may go on after the next was due. */
     private static final Duration MAX_OVERRUN = Duration.ofDays(1);
 
     private final VenueFolder folder;
     private final ArchiveSettings settings;
-    private final Shelf shelf;
+    private final ArchivePlace place;
     private final Chain chain;
     private final Scratch drafts;
     private final LogChanges log;
@@ -52,37 +50,25 @@ final class ChainWriter implements AutoCloseable {
     private FileTime configTime;
     private boolean isConfigValid;
     private boolean isListed;
+    private boolean hasStopped;
     private long parentMs;
     private long attemptMs;
 
-    ChainWriter(VenueFolder folder, ArchiveSettings settings, Shelf shelf) throws IOException {
+    /** Begins a chain. */
+    public ChainWriter(VenueFolder folder, ArchiveSettings settings, ArchivePlace place) throws IOException {
         this.folder = folder;
         this.settings = settings;
-        this.shelf = shelf;
-        chain = new Chain(
-                Environment.currentTimeMillis(),
-                folder.secret("archive name").substring(0, ID_LENGTH),
-                timeline(folder),
-                Roster.Self.read(folder).map(Roster.Self::node).orElse(0));
+        this.place = place;
+        chain = place.begin();
         drafts = Scratch.in(drafts(folder));
         log = new LogChanges(folder);
         stores = new StoreChanges(folder, drafts.path());
         files = new FileChanges(
-                folder, shelf, chain, settings.recipients(), drafts.path().resolve("file"));
+                folder, place, chain, settings.recipients(), drafts.path().resolve("file"));
     }
 
     static Path drafts(VenueFolder folder) {
         return folder.run().resolve("archive-drafts");
-    }
-
-    /** No backup, standby or other host gets this file. */
-    private static String timeline(VenueFolder folder) {
-        Path file = folder.run().resolve("timeline.json");
-        return JsonFile.read(file, String.class).orElseGet(() -> {
-            String id = Environment.randomUuid().toString().substring(0, ID_LENGTH);
-            JsonFile.write(file, id);
-            return id;
-        });
     }
 
     Chain chain() {
@@ -90,20 +76,40 @@ final class ChainWriter implements AutoCloseable {
     }
 
     /** Writes a point, of which the first is the base. */
-    ArchiveState write() throws IOException {
+    public ArchiveState write() throws IOException {
+        ArchiveState state = writeUnlisted();
+        if (!isListed) {
+            place.putLine(Chain.BASES + chain.name(), "");
+            isListed = true;
+        }
+        return state;
+    }
+
+    /** Makes the next points say that the venue has stopped, and has them look at every file. */
+    void onStopped() {
+        hasStopped = true;
+        configTime = null;
+    }
+
+    /** Returns whether the archive no longer has the base, without which the points are of no use. */
+    boolean hasLostBase() throws IOException {
+        return isListed && !place.shelf.has(Chain.BASES + chain.name());
+    }
+
+    /** Returns whether it is time for the next chain. A chain's times only rise, so a clock that was set back needs one too. */
+    boolean isOld() {
+        long nowMs = Environment.currentTimeMillis();
+        return nowMs - chain.startMs() > settings.baseEvery().toMillis() || nowMs < parentMs;
+    }
+
+    /** Writes a point that a restore ignores until the next {@link #write}, since the chain before may still be ahead. */
+    ArchiveState writeUnlisted() throws IOException {
         try {
             if (parentMs == 0) {
-                claim();
+                holdFiles();
             }
             readConfig();
-            ArchiveState state = writePoint();
-            if (!isListed) {
-                shelf.put(
-                        Chain.BASES + chain.name(),
-                        Files.writeString(drafts.path().resolve("point"), "\n"));
-                isListed = true;
-            }
-            return state;
+            return writePoint();
         } catch (IOException | RuntimeException e) {
             stores.close();
             log.reset();
@@ -111,16 +117,10 @@ final class ChainWriter implements AutoCloseable {
         }
     }
 
-    private void claim() throws IOException {
-        if (Chain.in(shelf, Chain.BASES).stream()
-                .anyMatch(other -> !other.venue().equals(chain.venue()))) {
-            throw new IOException("it holds another venue; name an empty folder in the section archive");
-        }
-        long toMs = Environment.currentTimeMillis()
-                + settings.baseEvery().plus(MAX_OVERRUN).toMillis();
-        HeldFiles.use(
-                folder,
-                holds -> holds.add(new FileHolds.Hold(chain.name(), chain.startMs(), toMs, FileHolds.NO_EXPIRY)));
+    private void holdFiles() throws IOException {
+        long fromMs = Environment.currentTimeMillis();
+        long toMs = fromMs + settings.baseEvery().plus(MAX_OVERRUN).toMillis();
+        HeldFiles.use(folder, holds -> holds.add(new FileHolds.Hold(chain.name(), fromMs, toMs, FileHolds.NO_EXPIRY)));
     }
 
     /** A file with a mistake is not archived, since no venue could be restored with it. */
@@ -165,7 +165,8 @@ final class ChainWriter implements AutoCloseable {
         Path draft = drafts.path().resolve("point");
         ColdGaps gaps = new ColdGaps(folder);
         // A changed file is copied whole, and these grow all day, so only an hour's first point has them.
-        boolean skipsReads = TimeUnit.MILLISECONDS.toHours(attemptMs) == TimeUnit.MILLISECONDS.toHours(parentMs);
+        boolean skipsReads =
+                !hasStopped && TimeUnit.MILLISECONDS.toHours(attemptMs) == TimeUnit.MILLISECONDS.toHours(parentMs);
         List<Runnable> confirmations = new ArrayList<>();
         try (Edits edits = new Edits(draft, settings.recipients())) {
             Map<String, Point.Stamp> written = new TreeMap<>();
@@ -178,16 +179,25 @@ final class ChainWriter implements AutoCloseable {
                     edits,
                     written));
             edits.finish(JsonMapper.shared()
-                    .writeValueAsBytes(new Point(name, Release.version(), cutMs, manifest, written)));
+                    .writeValueAsBytes(new Point(name, Release.version(), cutMs, manifest, written, progress(end))));
         }
         if (keys.isPresent()) {
             keys.get().requireNoneRetired();
             gaps.save();
         }
-        shelf.put(name, draft);
+        place.put(name, draft);
         confirmations.forEach(Runnable::run);
         parentMs = attemptMs;
         return new ArchiveState(cutMs, end.event(), files.waiting(), "", "");
+    }
+
+    /** A stop is clean only if no other host or site can go on. */
+    private Point.Progress progress(LogChanges.End end) {
+        boolean isClean = hasStopped
+                && log.hasAllNodes()
+                && files.waiting() == 0
+                && Sites.read(folder).isEmpty();
+        return new Point.Progress(end.event(), log.hasAllNodes(), isClean);
     }
 
     void trim() {

@@ -117,6 +117,19 @@ final class Edits implements AutoCloseable {
         }
     }
 
+    /** Returns an object's text, and skips its edits. */
+    static byte[] text(InputStream decrypted) throws IOException {
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(new ZstdInputStream(decrypted)))) {
+            while (!in.readUTF().isEmpty()) {
+                in.readLong();
+                for (int length = in.readInt(); length > 0; length = in.readInt()) {
+                    in.skipNBytes(length);
+                }
+            }
+            return in.readAllBytes();
+        }
+    }
+
     private static void write(DataInputStream in, Path path, long offset) throws IOException {
         PrivateFiles.createFolder(path.getParent());
         PrivateFiles.createFile(path);

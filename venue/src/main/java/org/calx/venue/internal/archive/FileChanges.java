@@ -29,7 +29,7 @@ final class FileChanges {
     private static final Pattern PIECE = Pattern.compile(".*/[0-9a-f]{64}");
 
     private final VenueFolder folder;
-    private final Shelf shelf;
+    private final ArchivePlace place;
     private final Chain chain;
     private final List<String> recipients;
     private final Path draft;
@@ -38,9 +38,9 @@ final class FileChanges {
     private int lists;
     private int waiting;
 
-    FileChanges(VenueFolder folder, Shelf shelf, Chain chain, List<String> recipients, Path draft) {
+    FileChanges(VenueFolder folder, ArchivePlace place, Chain chain, List<String> recipients, Path draft) {
         this.folder = folder;
-        this.shelf = shelf;
+        this.place = place;
         this.chain = chain;
         this.recipients = recipients;
         this.draft = draft;
@@ -121,12 +121,11 @@ final class FileChanges {
     /** The list comes first, so that pruning neither deletes a file that is about to be used nor overlooks one. */
     private void announce(List<String> ids) throws IOException {
         if (archived.isEmpty() || !stored.containsAll(ids)) {
-            shelf.put(
-                    Chain.USES + chain.name() + "." + lists++, Files.writeString(draft, String.join("\n", ids) + "\n"));
+            place.putLine(Chain.USES + chain.name() + "." + lists++, String.join("\n", ids));
         }
         if (archived.isEmpty()) {
             stored.clear();
-            stored.addAll(shelf.list(Chain.FILES).keySet());
+            stored.addAll(place.shelf.list(Chain.FILES).keySet());
         }
     }
 
@@ -143,7 +142,7 @@ final class FileChanges {
                     large.copy(name, file, 0, Long.MAX_VALUE);
                     large.finish(largeId.getBytes(UTF_8));
                 }
-                shelf.put(Chain.FILES + largeId, draft);
+                place.put(Chain.FILES + largeId, draft);
                 stored.add(largeId);
             }
             // A restore fills a large file in at the end, if it is still there.

@@ -11,13 +11,13 @@ import org.agrona.IoUtil;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
-import org.calx.cluster.StoppedNode;
 import org.calx.service.PrivateFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.Restore;
 import org.calx.venue.backup.Scratch;
 import org.calx.venue.internal.backup.BackupSource;
 import org.calx.venue.internal.backup.RestorePoint;
+import org.calx.venue.internal.backup.UnpackedLog;
 import org.calx.venue.site.LostCommands;
 
 /** Collects the commands after a restored point from timelines that continue each other, and the stores at the last one's end. */
@@ -47,18 +47,20 @@ final class LaterHistory implements AutoCloseable {
      */
     void extend(BackupSource.Step unpacker) throws IOException {
         if (digest == null) {
-            try (StoppedNode own = StoppedNode.open(restored.allNodeData().getFirst())) {
-                digest = Restore.digestsAt(own, lastEvent).getFirst();
+            try (UnpackedLog own = UnpackedLog.open(restored.allNodeData().getFirst())) {
+                digest = own.digests(lastEvent).getFirst();
             }
         }
         try (Scratch unpacked = Scratch.in(scratch.path())) {
             unpacker.run(unpacked.path());
-            try (StoppedNode node = StoppedNode.open(unpacked.path().resolve(Point.NODE))) {
-                long endEvent = node.state().lastEventSequence();
-                if (endEvent < lastEvent || !Restore.digestsAt(node, lastEvent).contains(digest)) {
-                    throw new UserError(ExitCode.CONFLICT, "it has branched off at another restore");
+            try (UnpackedLog node = UnpackedLog.open(unpacked.path().resolve(Point.NODE))) {
+                long endEvent = node.lastEvent().getAsLong();
+                if (endEvent < lastEvent || !node.digests(lastEvent).contains(digest)) {
+                    throw new UserError(
+                            ExitCode.CONFLICT,
+                            "it ends before the restored point, or has branched off at another restore");
                 }
-                digest = Restore.digestsAt(node, endEvent).getFirst();
+                digest = node.digests(endEvent).getFirst();
                 appendCommands(node);
                 lastEvent = endEvent;
             }
@@ -68,11 +70,11 @@ final class LaterHistory implements AutoCloseable {
         }
     }
 
-    private void appendCommands(StoppedNode node) throws IOException {
+    private void appendCommands(UnpackedLog node) throws IOException {
         Path file = tail.resolve("commands.jsonl");
         try (PrintWriter out =
                 new PrintWriter(Files.newBufferedWriter(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND))) {
-            node.commandsAfter(lastEvent, LostCommands.filter(Long.MAX_VALUE, lost -> {
+            node.commandsAfter().accept(lastEvent, LostCommands.filter(Long.MAX_VALUE, lost -> {
                 out.println(lost.json());
                 commands++;
             }));

@@ -42,6 +42,7 @@ final class LogChanges {
     private final VenueFolder folder;
     private Path data;
     private String admin;
+    private boolean hasAllNodes;
     private Layout layout;
     private NodeExtent extent;
     private JsonNode statusAtExtent;
@@ -190,8 +191,14 @@ final class LogChanges {
         statusAtExtent = null;
     }
 
+    /** Returns whether all of the venue's nodes are on this machine. */
+    boolean hasAllNodes() {
+        return hasAllNodes;
+    }
+
     private void findNode() {
         Deployment deployment = Deployment.inForce(folder);
+        hasAllNodes = deployment.localNodes(folder).size() == deployment.nodes().size();
         int node = deployment.localNodes(folder).stream()
                 .filter(each -> AdminClient.isReady(
                         deployment.admin(Deployment.Admin.NODE, each).toString()))

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -17,23 +18,32 @@ final class Pruning {
     private Pruning() {}
 
     /**
-     * Keeps all that a restore to a time or later needs. A chain goes only once a younger one is that old, so a venue that was off
-     * for long does not lose its past at the next start.
+     * Keeps the newest chains that together cover a time. Each counts until the next one's start, and at most for the time between
+     * two bases, so neither a wrong clock nor a long stop wipes out the past.
      *
-     * @param oldestMs since 1970
      * @return the chains that stay
      */
-    static List<Chain> run(Shelf shelf, long oldestMs) throws IOException {
-        long successorMs = Chain.in(shelf, Chain.BASES).stream()
-                .mapToLong(Chain::startMs)
-                .filter(startMs -> startMs <= oldestMs)
-                .max()
-                .orElse(0);
+    static List<Chain> run(Shelf shelf, Duration keep, Duration baseEvery) throws IOException {
+        List<Chain> present = Chain.in(shelf, Chain.USES);
+        Lineage lineage = Lineage.read(shelf);
+        List<Chain> needed = new ArrayList<>();
+        long coveredMs = 0;
+        long nextStartMs = 0;
+        for (Chain chain : lineage.begun().reversed()) {
+            if (coveredMs < keep.toMillis()) {
+                needed.add(chain);
+            }
+            if (lineage.complete().contains(chain)) {
+                coveredMs += Math.clamp(nextStartMs - chain.startMs(), 0, baseEvery.toMillis());
+                nextStartMs = chain.startMs();
+            }
+        }
         List<Chain> kept = new ArrayList<>();
         Set<Chain> gone = new HashSet<>();
-        for (Chain chain : Chain.in(shelf, Chain.USES)) {
-            if (chain.startMs() < successorMs
-                    && chain.links(shelf).tailMap(oldestMs).isEmpty()) {
+        for (Chain chain : present) {
+            if (coveredMs >= keep.toMillis()
+                    && !needed.contains(chain)
+                    && !hasPointsNear(shelf, chain, needed.getFirst(), keep)) {
                 shelf.delete(Chain.BASES + chain.name());
                 deleteAll(shelf, chain.folder(), shelf.list(chain.folder()).keySet());
                 shelf.delete(chain.folder());
@@ -45,7 +55,21 @@ final class Pruning {
         if (!gone.isEmpty()) {
             deleteFilesOf(gone, shelf);
         }
+        for (Chain chain : lineage.begun()) {
+            // A timeline's first entry gives it its rank.
+            boolean isFirst = chain.equals(lineage.begun(chain.timeline()).getFirst());
+            if (!isFirst && !needed.contains(chain) && !kept.contains(chain)) {
+                shelf.delete(Lineage.entry(lineage.number(chain), chain));
+            }
+        }
         return kept;
+    }
+
+    /** Another host may still write an old chain. */
+    private static boolean hasPointsNear(Shelf shelf, Chain chain, Chain newest, Duration span) throws IOException {
+        return !chain.links(shelf)
+                .subMap(newest.startMs() - span.toMillis(), newest.startMs() + span.toMillis())
+                .isEmpty();
     }
 
     private static void deleteFilesOf(Set<Chain> gone, Shelf shelf) throws IOException {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Enumeration;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,8 @@ interface Shelf extends AutoCloseable {
     /** The sizes in bytes of the objects in a folder, whose name ends with a slash, by their names in it. */
     SortedMap<String, Long> list(String folder) throws IOException;
 
+    boolean has(String name) throws IOException;
+
     void put(String name, Path content) throws IOException;
 
     InputStream open(String name, long bytes) throws IOException;
@@ -46,6 +49,11 @@ interface Shelf extends AutoCloseable {
 
     /** On another disk or a network's file system. */
     record Folder(Path root) implements Shelf {
+        @Override
+        public boolean has(String name) throws IOException {
+            return StrictFiles.exists(root.resolve(name));
+        }
+
         @Override
         public SortedMap<String, Long> list(String folder) throws IOException {
             SortedMap<String, Long> sizes = new TreeMap<>();
@@ -98,22 +106,33 @@ interface Shelf extends AutoCloseable {
                 return;
             }
             byte[] bytes = Files.readAllBytes(content);
-            FutureTask<Void> write = new FutureTask<>(() -> {
+            promptly(() -> {
                 session.put(name, bytes);
                 return null;
             });
-            Environment.start(Thread.ofPlatform().daemon().name("archive-put").unstarted(write));
+        }
+
+        @Override
+        public boolean has(String name) throws IOException {
+            return promptly(() -> session.list(name)).stream()
+                    .anyMatch(entry -> entry.key().equals(name));
+        }
+
+        private static <T> T promptly(Callable<T> request) throws IOException {
+            FutureTask<T> task = new FutureTask<>(request);
+            Environment.start(
+                    Thread.ofPlatform().daemon().name("archive-request").unstarted(task));
             try {
-                Waits.get(write, SMALL_TIMEOUT_S, TimeUnit.SECONDS);
+                return Waits.get(task, SMALL_TIMEOUT_S, TimeUnit.SECONDS);
             } catch (ExecutionException e) {
                 throw new IOException(e.getCause().getMessage(), e);
             } catch (TimeoutException e) {
-                throw new IOException("the bucket has taken no write for " + SMALL_TIMEOUT_S + " s", e);
+                throw new IOException("the bucket has not answered for " + SMALL_TIMEOUT_S + " s", e);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException();
             } finally {
-                write.cancel(true);
+                task.cancel(true);
             }
         }
 

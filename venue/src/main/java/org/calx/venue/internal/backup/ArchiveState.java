@@ -24,9 +24,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param upkeepError the same for the last full copy and the deletion of old ones
  */
 public record ArchiveState(long asOfMs, long event, int waitingFiles, String error, String upkeepError) {
-    /** An election or a slow request must not raise an alert. */
+    /** A slow request must not raise an alert. */
     private static final Duration MAX_LAG = Duration.ofSeconds(15);
 
+    private static final Duration MAX_FAILING = Duration.ofSeconds(5);
     private static final Duration MAX_FIRST_COPY = Duration.ofMinutes(10);
 
     /** That of an archive that has no point yet. */
@@ -72,7 +73,9 @@ public record ArchiveState(long asOfMs, long event, int waitingFiles, String err
 
     /** Why it needs an operator; empty if it does not. */
     public Optional<String> problem(Instant now) {
-        if (lagMs(now) > (event == 0 && error.isEmpty() ? MAX_FIRST_COPY : MAX_LAG).toMillis()) {
+        // A clock that was set back must not hide a failure.
+        boolean isFailing = !error.isEmpty() && Math.abs(now.toEpochMilli() - asOfMs) > MAX_FAILING.toMillis();
+        if (isFailing || lagMs(now) > (event == 0 ? MAX_FIRST_COPY : MAX_LAG).toMillis()) {
             return Optional.of("the archive lacks everything since "
                     + Instant.ofEpochMilli(asOfMs).truncatedTo(ChronoUnit.SECONDS)
                     + (error.isEmpty() ? "" : ": " + error) + "; see log/archive.log");

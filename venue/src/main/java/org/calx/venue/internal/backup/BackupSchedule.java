@@ -19,6 +19,7 @@ import org.calx.app.UserError;
 import org.calx.cluster.internal.BackupMark;
 import org.calx.service.supervisor.AdminClient;
 import org.calx.support.internal.s3.FileHolds;
+import org.calx.support.internal.s3.PlaceMark;
 import org.calx.venue.Deployment;
 import org.calx.venue.JavaCommand;
 import org.calx.venue.JsonFile;
@@ -74,6 +75,7 @@ public final class BackupSchedule implements AutoCloseable {
         Optional<Upkeep.Backups> settings = settings(folder);
         if (settings.isEmpty()) {
             LogHold.set(folder, false, notices);
+            IoUtil.deleteIfExists(BackupShelf.note(folder).toFile());
             IoUtil.deleteIfExists(stateFile(folder).toFile());
             return () -> {};
         }
@@ -104,8 +106,10 @@ public final class BackupSchedule implements AutoCloseable {
 
     public void plan(Instant now) {
         LogHold.set(folder, !LiveMark.isCopy(folder), notices);
-        Instant next =
-                shelf.newest(now).map(last -> last.plus(settings.every())).orElse(now);
+        Instant next = shelf.newest(now)
+                .filter(_ -> shelf.isClaimed())
+                .map(last -> last.plus(settings.every()))
+                .orElse(now);
         due = next.isBefore(now) ? now : next;
         save(ColdGaps.problem(folder).orElse(""));
     }
@@ -123,13 +127,16 @@ public final class BackupSchedule implements AutoCloseable {
 
     /** Takes a backup if one is due. A copy takes none, because it would replace the live venue's. */
     public void step(Instant now) throws InterruptedException {
-        if (now.isBefore(due)) {
+        // A clock that was set back must not put off the next backup.
+        if (now.isBefore(due) && !now.plus(settings.every()).isBefore(due)) {
             return;
         }
         try {
             Optional<String> gap = Optional.empty();
             if (!LiveMark.isCopy(folder)) {
                 LogHold.set(folder, true, notices);
+                shelf.claim(folder.allNodeData().stream()
+                        .anyMatch(node -> BackupMark.read(node).event() > 0));
                 Optional<BackupMark> mark = folder.allNodeData().isEmpty() ? Optional.empty() : present();
                 Optional<String> unheld = HeldFiles.forBackup(folder, shelf.owner(), now, FileHolds.NO_EXPIRY);
                 shelf.add(now, writer);
@@ -138,7 +145,7 @@ public final class BackupSchedule implements AutoCloseable {
                 }
                 gap = ColdGaps.problem(folder).map(text -> text + ", none of which is deleted meanwhile");
                 gap.ifPresent(notices);
-                shelf.keepNewest(gap.isEmpty() ? settings.keep() : Integer.MAX_VALUE, now);
+                shelf.keepNewest(gap.isEmpty() ? settings.keep() : Integer.MAX_VALUE);
                 if (unheld.isEmpty()) {
                     HeldFiles.use(folder, holds -> holds.release(shelf::hasDropped));
                 }
@@ -148,7 +155,7 @@ public final class BackupSchedule implements AutoCloseable {
                 due = now.plus(CHECK_INTERVAL);
             }
             save(gap.orElse(""));
-        } catch (IOException | UncheckedIOException | UserError e) {
+        } catch (IOException | UncheckedIOException | IllegalStateException | UserError e) {
             String error = "the scheduled backup of %s failed: %s"
                     .formatted(
                             now.truncatedTo(ChronoUnit.SECONDS),
@@ -225,6 +232,10 @@ public final class BackupSchedule implements AutoCloseable {
         return JsonFile.read(stateFile(folder), State.class).flatMap(state -> {
             if (!state.error().isEmpty()) {
                 return Optional.of(state.error());
+            }
+            Optional<String> unmounted = PlaceMark.problemOfFolder(BackupShelf.note(folder));
+            if (unmounted.isPresent()) {
+                return unmounted;
             }
             return now.getEpochSecond() > state.overdueEpochSecond()
                     ? Optional.of("overdue: the scheduled backup, since "

@@ -123,6 +123,7 @@ public final class Inventory {
     public boolean isBackedUp(Path path) {
         return reach(path) != Reach.NOWHERE
                 || !path.endsWith(MoveRecord.RETIRED)
+                        && !path.endsWith(StrictFiles.LOST_AND_FOUND)
                         && customerFolders.values().stream()
                                 .anyMatch(own -> isInside(own) && (path.startsWith(own) || own.startsWith(path)));
     }
@@ -198,6 +199,9 @@ public final class Inventory {
     }
 
     private Reach reach(Path path) {
+        if (path.endsWith(StrictFiles.LOST_AND_FOUND)) {
+            return Reach.NOWHERE;
+        }
         String name = folder.path().relativize(path).toString();
         Reach reach = Stream.concat(DECLARED.stream(), UNDECLARED.stream())
                 .filter(entry -> entry.matches(name))

@@ -107,6 +107,11 @@ public final class LiveMark {
         }
     }
 
+    /** Returns the file that names the folder's timeline in the archive. A folder that takes over from another deletes it. */
+    public static Path timelineFile(VenueFolder folder) {
+        return folder.run().resolve("timeline.json");
+    }
+
     /** Marks a folder as a copy. @param ownStores locations that were empty and now hold the backup's stores */
     public static void markRestored(VenueFolder folder, String livePath, Collection<String> ownStores) {
         List<String> digests = ownStores.stream().map(LiveMark::digest).toList();

@@ -84,7 +84,10 @@ final class ProcessState {
                 files("keys/host-authority\\.pem", BACKUP),
                 files("keys/host\\.pem|run/tls-endpoints", NOWHERE),
                 output("log", NOWHERE),
-                files("run/(archive|timeline|restore-point)\\.json|run/(archive-drafts|abandoned)(/.*)?", NOWHERE),
+                files("run/\\w+\\.place", BACKUP),
+                files(
+                        "run/(archive|chain|timeline|restore-point)\\.json|run/(archive-drafts|abandoned)(/.*)?",
+                        NOWHERE),
                 output(OwnProvider.NAME, NOWHERE),
                 keys("drill\\.key|archive\\.secret"),
                 files("run/drill(\\.json|/.*)?", NOWHERE),

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.agrona.IoUtil;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.model.GapKind;
@@ -64,6 +65,7 @@ public final class GoLive {
             LiveMark.markRestored(other, folder.path().toString(), List.of());
             lines.add(other.path() + " is now a copy");
         });
+        IoUtil.deleteIfExists(LiveMark.timelineFile(folder).toFile());
         LiveMark.markLive(folder);
         if (isUp) {
             new ProcessFiles(folder, venue, Deployment.inForce(folder)).writeProcesses();

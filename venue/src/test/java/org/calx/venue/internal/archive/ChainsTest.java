@@ -7,18 +7,22 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.calx.app.UserError;
+import org.calx.venue.backup.Manifest;
 import org.calx.venue.internal.age.AgeFile;
 import org.calx.venue.internal.age.AgeKeys;
 import org.calx.venue.internal.backup.ArchiveState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.json.JsonMapper;
 
 class ChainsTest {
     private static final long START_MS = 1_800_000_000_000L;
@@ -27,10 +31,12 @@ class ChainsTest {
     Path temp;
 
     private Shelf shelf;
+    private String recipient;
 
     @BeforeEach
     void open() {
         shelf = new Shelf.Folder(temp.resolve("archive"));
+        recipient = AgeKeys.create(temp.resolve("archive.key"));
     }
 
     @Test
@@ -63,11 +69,66 @@ class ChainsTest {
         Chain needed = chain("original", 0, "b2", 20, 30);
         Chain newest = chain("restored", 0, "c3", 90, 95);
 
-        assertThat(Pruning.run(shelf, START_MS + 15_000)).hasSize(3);
-        assertThat(Pruning.run(shelf, START_MS + 80_000)).containsExactly(needed, newest);
+        assertThat(prune(75, 100)).hasSize(3);
+        assertThat(prune(10, 100)).containsExactly(needed, newest);
         assertThat(shelf.list(Chain.FILES)).containsOnlyKeys("b2", "c3");
-        assertThat(Pruning.run(shelf, Long.MAX_VALUE)).containsExactly(newest);
-        assertThat(shelf.list("points/")).containsOnlyKeys(newest.name());
+        assertThat(shelf.list("points/")).containsOnlyKeys(needed.name(), newest.name());
+    }
+
+    @Test
+    void aClockFarAheadNeitherWipesOutThePastNorStaysForEver() throws IOException {
+        for (long second : new long[] {0, 10, 20, 9_000_000}) {
+            entered(chain("original", 0, "", second));
+        }
+        assertThat(prune(30, 10)).hasSize(4);
+
+        for (long second : new long[] {40, 50, 60, 70}) {
+            entered(chain("original", 0, "", second));
+        }
+        assertThat(prune(30, 10))
+                .extracting(chain -> (chain.startMs() - START_MS) / 1_000)
+                .containsExactly(40L, 50L, 60L, 70L);
+    }
+
+    @Test
+    void aReplacedTimelineStaysReplacedWhenItsFirstChainsArePruned() throws IOException {
+        entered(chain("original", 0, "", 0));
+        entered(chain("restored", 0, "", 10, 21));
+        entered(chain("original", 0, "", 20, 22));
+
+        assertThat(prune(10, 10)).hasSize(2);
+        assertThat(lastSecond()).isEqualTo(21);
+    }
+
+    @Test
+    void theLastPointIsFoundByOrderAndATimeByTheClock() throws IOException {
+        entered(chain("original", 0, "", 0, 50, 100));
+        entered(chain("original", 0, "", 3_110, 3_120));
+        entered(chain("original", 0, "", 130, 140));
+        assertThat(lastSecond()).isEqualTo(140);
+        assertThat(secondAt(4_000, null)).contains(140L);
+
+        entered(chain("restored", 0, "", 60, 70));
+        assertThat(lastSecond()).isEqualTo(70);
+        assertThat(secondAt(55, null)).contains(50L);
+    }
+
+    @Test
+    void anEarlierReleasesChainsAreOrderedByTheirEvents() throws IOException {
+        describe(chain("original", 0, "", 3_000), 500, null);
+        describe(chain("original", 0, "", 30), 900, null);
+
+        assertThat(lastSecond()).isEqualTo(30);
+    }
+
+    @Test
+    void anotherHostWinsByItsEventsAndNotAfterARestore() throws IOException {
+        describe(entered(chain("hostzero", 0, "", 3_000)), 1, new Point.Progress(500, false, false));
+        describe(entered(chain("host_one", 1, "", 90)), 1, new Point.Progress(900, false, false));
+        assertThat(lastSecond()).isEqualTo(90);
+
+        describe(entered(chain("restored", 0, "", 10)), 1, new Point.Progress(200, true, false));
+        assertThat(lastSecond()).isEqualTo(10);
     }
 
     @Test
@@ -96,8 +157,37 @@ class ChainsTest {
     @Test
     void statusNamesALag() {
         ArchiveState state = new ArchiveState(0, 9, 0, "the disk is full", "");
-        assertThat(state.problem(Instant.ofEpochSecond(15))).isEmpty();
-        assertThat(state.problem(Instant.ofEpochSecond(16)).orElseThrow()).contains("the disk is full");
+
+        assertThat(state.problem(Instant.ofEpochSecond(5))).isEmpty();
+        assertThat(state.problem(Instant.ofEpochSecond(6)).orElseThrow()).contains("the disk is full");
+        
+    }
+
+    private List<Chain> prune(long keepS, long baseEveryS) throws IOException {
+        return Pruning.run(shelf, Duration.ofSeconds(keepS), Duration.ofSeconds(baseEveryS));
+    }
+
+    private Chain entered(Chain chain) throws IOException {
+        Lineage lineage = Lineage.read(shelf);
+        shelf.put(Lineage.entry(lineage.lastNumber(lineage.begun()) + 1, chain), temp.resolve("content"));
+        return chain;
+    }
+
+    /** Gives a chain's last point a real text. */
+    private void describe(Chain chain, long event, Point.Progress progress) throws IOException {
+        String name = chain.links(shelf).lastEntry().getValue().name();
+        Manifest manifest = new Manifest(Point.FORMAT, "", event, "", Map.of(), Map.of());
+        try (Edits edits = new Edits(temp.resolve("point"), List.of(recipient))) {
+            edits.finish(JsonMapper.shared().writeValueAsBytes(new Point(name, "", 0, manifest, Map.of(), progress)));
+        }
+        shelf.put(name, temp.resolve("point"));
+    }
+
+    private long lastSecond() throws IOException {
+        Chain.Link last = new PointSearch(shelf, temp.resolve("archive.key"))
+                .find(PointSearch.END)
+                .orElseThrow();
+        return (last.timeMs() - START_MS) / 1_000;
     }
 
     private Optional<Long> secondAt(long second, String timeline) throws IOException {

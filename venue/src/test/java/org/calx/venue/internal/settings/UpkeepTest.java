@@ -18,6 +18,7 @@ import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.age.AgeFileTest;
 import org.calx.venue.internal.backup.BackupSchedule;
+import org.calx.venue.internal.backup.BackupShelf;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.folder.LocalState;
 import org.calx.venue.internal.folder.Roster;
@@ -106,7 +107,7 @@ class UpkeepTest {
             schedule = hour == 30 ? schedule(at(hour)) : schedule;
             schedule.step(at(hour));
         }
-        assertThat(temp.resolve("shelf").toFile().list())
+        assertThat(backups())
                 .extracting(name -> name.replaceFirst("calx-\\w+-", ""))
                 .containsExactlyInAnyOrder("by-hand.zip.age", "20270105T120000Z.zip.age", "20270106T120000Z.zip.age");
         assertThat(BackupSchedule.problem(folder, at(77))).isEmpty();
@@ -128,7 +129,7 @@ class UpkeepTest {
         }
         first.step(at(24 * 5));
 
-        assertThat(temp.resolve("shelf").toFile().list())
+        assertThat(backups())
                 .extracting(name -> name.replaceFirst("calx-\\w+-(.*)T.*", "$1"))
                 .containsExactlyInAnyOrder("20270104", "20270109", "host1-20270107", "host1-20270108");
     }
@@ -182,10 +183,7 @@ class UpkeepTest {
         }
         assertThat(BackupSchedule.problem(folder, at(72))).hasValue(notices.getLast());
         assertThat(notices.getLast()).endsWith("failed: No space left on device");
-        assertThat(temp.resolve("shelf").toFile().list())
-                .singleElement()
-                .asString()
-                .contains("20270104");
+        assertThat(backups()).singleElement().asString().contains("20270104");
         isDiskFull = false;
         schedule.step(at(73));
         assertThat(BackupSchedule.problem(folder, at(73))).isEmpty();
@@ -199,7 +197,7 @@ class UpkeepTest {
         assertThat(temp.resolve("shelf")).doesNotExist();
         LiveMark.markLive(folder);
         schedule.step(at(1));
-        assertThat(temp.resolve("shelf").toFile().list()).hasSize(1);
+        assertThat(backups()).hasSize(1);
     }
 
     @ParameterizedTest
@@ -217,6 +215,36 @@ class UpkeepTest {
     void aMistakeIsNamed(String keys, String message) throws IOException {
         configure(keys, ALL_DAYS);
         assertThatThrownBy(() -> Upkeep.read(folder)).hasMessageContaining(message);
+    }
+
+    @Test
+    void backupsKeepTheirOrderWhenTheClockWasWrong() throws Exception {
+        BackupSchedule schedule = schedule(MONDAY);
+        schedule.step(at(24 * 365));
+        Path fromTheFuture = temp.resolve("shelf").resolve(backups()[0]);
+        schedule.step(MONDAY);
+        assertThat(BackupShelf.later(fromTheFuture).orElseThrow()).contains("20270104");
+
+        schedule.step(at(24));
+        assertThat(backups()).hasSize(2).noneMatch(name -> name.contains("20280104"));
+    }
+
+    @Test
+    void anUnmountedFolderIsAProblemAndGetsNoBackup() throws Exception {
+        BackupSchedule schedule = schedule(MONDAY);
+        schedule.step(MONDAY);
+        Files.move(temp.resolve("shelf"), temp.resolve("unmounted"));
+        assertThat(BackupSchedule.problem(folder, at(1)).orElseThrow()).contains("mount its disk");
+        schedule.step(at(24));
+        assertThat(temp.resolve("shelf")).doesNotExist();
+
+        Files.move(temp.resolve("unmounted"), temp.resolve("shelf"));
+        schedule.step(at(25));
+        assertThat(BackupSchedule.problem(folder, at(25))).isEmpty();
+    }
+
+    private String[] backups() {
+        return temp.resolve("shelf").toFile().list((_, name) -> !name.endsWith("-order"));
     }
 
     private static Instant at(int hour) {

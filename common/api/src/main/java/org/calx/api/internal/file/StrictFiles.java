@@ -15,7 +15,17 @@ import java.util.stream.Stream;
  * "1970" when the disk fails. Here only a missing file is absent, and any other failure is thrown.
  */
 public final class StrictFiles {
+    /** The folder that a new file system has, and that only root can read. */
+    public static final String LOST_AND_FOUND = "lost+found";
+
     private StrictFiles() {}
+
+    /** Returns a folder's entries without {@link #LOST_AND_FOUND}, so that a new disk counts as empty. */
+    public static List<Path> content(Path folder) throws IOException {
+        return list(folder).stream()
+                .filter(entry -> !entry.endsWith(LOST_AND_FOUND))
+                .toList();
+    }
 
     /** A folder's entries in the order of their names; none if there is no such folder. */
     public static List<Path> list(Path folder) throws IOException {

@@ -48,6 +48,25 @@ public final class BucketMark {
         }
     }
 
+    /**
+     * Checks that a folder of customers' files outside the venue's is the one that the venue has used.
+     *
+     * @param run the venue's folder of generated files
+     * @throws UserError if it has lost its {@link PlaceMark}
+     */
+    public static void checkOutside(Path folder, Path run) {
+        try {
+            if (!folder.startsWith(run.resolve("..").normalize())) {
+                new PlaceMark(
+                                run.resolve("files.place"),
+                                folder.resolve(".calx-files").toString())
+                        .claimFolder();
+            }
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, "customers' files cannot be used: " + e.getMessage(), e);
+        }
+    }
+
     private static boolean hasFiles(Path folder) throws IOException {
         try (Stream<Path> paths =
                 StrictFiles.exists(folder) ? Files.walk(folder, FileVisitOption.FOLLOW_LINKS) : Stream.empty()) {

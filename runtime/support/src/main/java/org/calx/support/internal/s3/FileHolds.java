@@ -31,8 +31,17 @@ public record FileHolds(S3Folder.Session session) {
     /** The bucket's clock dates a file, and may be ahead of the venue's. */
     private static final long CLOCK_SKEW_MS = 60_000;
 
-    /** A span of time to which the venue can be restored. */
-    public record Hold(String owner, long fromMs, long toMs, long expiryMs) {
+    /**
+     * A span of time to which the venue can be restored. It counts both by the venue's clock and by the bucket's.
+     *
+     * @param skewMs how far the bucket's clock was ahead of the venue's; 0 if they agreed
+     */
+    public record Hold(String owner, long fromMs, long toMs, long expiryMs, long skewMs) {
+        /** A hold that begins now. */
+        public Hold(String owner, long fromMs, long toMs, long expiryMs) {
+            this(owner, fromMs, toMs, expiryMs, 0);
+        }
+
         String key() {
             return HOLDS + owner + "_" + fromMs + "_" + toMs + "_" + expiryMs;
         }
@@ -47,12 +56,12 @@ public record FileHolds(S3Folder.Session session) {
             return KEPT + writtenMs + "_" + deletedMs + "_" + name;
         }
 
-        boolean existedIn(long fromMs, long toMs) {
-            return writtenMs - CLOCK_SKEW_MS <= toMs && deletedMs >= fromMs;
+        boolean existedIn(long fromMs, long toMs, long skewMs) {
+            return writtenMs - CLOCK_SKEW_MS <= toMs + Math.max(0, skewMs) && deletedMs >= fromMs + Math.min(0, skewMs);
         }
 
         boolean isHeld(List<Hold> holds) {
-            return holds.stream().anyMatch(hold -> existedIn(hold.fromMs, hold.toMs));
+            return holds.stream().anyMatch(hold -> existedIn(hold.fromMs, hold.toMs, hold.skewMs));
         }
     }
 
@@ -63,15 +72,21 @@ public record FileHolds(S3Folder.Session session) {
 
     /** All holds. */
     public List<Hold> list() throws IOException {
-        return session.list(HOLDS).stream()
-                .map(entry -> HOLD.matcher(entry.key()))
-                .filter(Matcher::matches)
-                .map(name -> new Hold(
+        List<Hold> holds = new ArrayList<>();
+        for (S3Client.Entry entry : session.list(HOLDS)) {
+            Matcher name = HOLD.matcher(entry.key());
+            if (name.matches()) {
+                long fromMs = Long.parseLong(name.group(2));
+                long skewMs = entry.modifiedMs() == 0 ? 0 : entry.modifiedMs() - fromMs;
+                holds.add(new Hold(
                         name.group(1),
-                        Long.parseLong(name.group(2)),
+                        fromMs,
                         Long.parseLong(name.group(3)),
-                        Long.parseLong(name.group(4))))
-                .toList();
+                        Long.parseLong(name.group(4)),
+                        Math.abs(skewMs) > CLOCK_SKEW_MS ? skewMs : 0));
+            }
+        }
+        return holds;
     }
 
     /** Ends holds. Their files go with the next {@link #sweep}. */
@@ -126,8 +141,13 @@ public record FileHolds(S3Folder.Session session) {
      */
     public int bringBack(long timeMs) throws IOException {
         int count = 0;
+        List<Hold> holds = list().stream()
+                .filter(hold -> hold.fromMs <= timeMs && timeMs <= hold.toMs)
+                .toList();
         for (Kept file : kept()) {
-            if (file.existedIn(timeMs, timeMs)
+            boolean existed = file.existedIn(timeMs, timeMs, 0)
+                    || holds.stream().anyMatch(hold -> file.existedIn(timeMs, timeMs, hold.skewMs));
+            if (existed
                     && session.list(file.name).stream()
                             .noneMatch(entry -> entry.key().equals(file.name))) {
                 // Otherwise old contents would pass for a volume's newest.
