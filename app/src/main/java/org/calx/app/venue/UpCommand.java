@@ -205,8 +205,8 @@ public final class UpCommand implements Callable<Integer> {
             Handover.complete(folder);
             isUpgrade = false;
         }
-Runnable stopCopies =
-                new DrillSchedule(folder, Main.class.getName(), UpCommand::notice).start(() -> startCopies(folder, venue, archive));
+        Runnable stopCopies = new DrillSchedule(folder, Main.class.getName(), UpCommand::notice)
+                .start(() -> startCopies(folder, venue, archive));
         Runnable stopMoving = ColdMover.start(folder, UpCommand::notice);
         Runnable stopWatching = IdleStores.start(folder, UpCommand::notice);
         Runnable stopExporting =
@@ -232,10 +232,10 @@ Runnable stopCopies =
 
     /** Starts the scheduled backups and the archive, and returns what stops them. */
     private static Runnable startCopies(VenueFolder folder, LocalVenue venue, ArchiveProcess archive) {
-if (archive.isWanted() && Deployment.isOneProcess(folder)) {
-// The archive may have been set up since the start.
-venue.beforeNodesStop(archive::finish);
-}
+        if (archive.isWanted() && Deployment.isOneProcess(folder)) {
+            // The archive may have been set up since the start.
+            venue.beforeNodesStop(archive::finish);
+        }
         Runnable stopBackups = BackupSchedule.start(folder, Main.class.getName(), UpCommand::notice);
         Runnable stopArchiving = archive.start();
         return () -> {

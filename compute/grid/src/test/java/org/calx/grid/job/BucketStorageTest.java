@@ -200,17 +200,17 @@ class BucketStorageTest {
     }
 
     @Test
-void erasureTakesEveryCheckpointOutOfTheBucket() throws IOException {
-FileStore store = onHost("a");
-store.retainArchives(ALICE, SPACE, List.of(upload(store, WEIGHTS), upload(store, new byte[] {4})));
-assertThat(server.objects).isNotEmpty();
+    void erasureTakesEveryCheckpointOutOfTheBucket() throws IOException {
+        FileStore store = onHost("a");
+        store.retainArchives(ALICE, SPACE, List.of(upload(store, WEIGHTS), upload(store, new byte[] {4})));
+        assertThat(server.objects).isNotEmpty();
 
-store.erase(ALICE);
+        store.erase(ALICE);
 
-Poll.until("the bucket is empty", () -> store.problem().isEmpty() && server.objects.isEmpty());
-}
+        Poll.until("the bucket is empty", () -> store.problem().isEmpty() && server.objects.isEmpty());
+    }
 
-private FileStore onHost(String name) {
+    private FileStore onHost(String name) {
         return new FileStore(folder.resolve(name), 1 << 20, new Tickets(Instant::now), new FairShares(), bucket);
     }
 

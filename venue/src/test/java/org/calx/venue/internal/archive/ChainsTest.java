@@ -160,7 +160,6 @@ class ChainsTest {
 
         assertThat(state.problem(Instant.ofEpochSecond(5))).isEmpty();
         assertThat(state.problem(Instant.ofEpochSecond(6)).orElseThrow()).contains("the disk is full");
-        
     }
 
     private List<Chain> prune(long keepS, long baseEveryS) throws IOException {

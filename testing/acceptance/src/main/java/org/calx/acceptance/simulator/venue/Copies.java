@@ -17,14 +17,10 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
-import org.calx.model.GapKind;
-import org.calx.service.ServiceProvider;
-import org.calx.service.internal.history.Losses;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
-import org.calx.venue.internal.restore.AbandonedTail;
 
 /** Copies a venue's state as a snapshot of its disk would, and puts it back. Copies are kept in memory. */
 public final class Copies {
@@ -64,22 +60,6 @@ public final class Copies {
             parts.crash(part);
             replace(isOfStore, files);
         };
-    }
-
-    /** Tells the stopped services that they have lost data, as {@code calx restore} does. Call it on a simulated thread. */
-    public void markRestored(AbandonedTail tail) {
-        for (String part : parts.ofVenue()) {
-            String service = part.replaceFirst("^service-", "");
-            if (!service.equals(part) && Files.exists(store(service))) {
-                try (Store store = Store.sqlite(store(service))) {
-                    tail.writeTo(ServiceProvider.named(service).orElseThrow(), store);
-                    store.transact(sql -> {
-                        Losses.note(ServiceProvider.named(service).orElseThrow(), sql, GapKind.RESTORE);
-                        return null;
-                    });
-                }
-            }
-        }
     }
 
     <T> T readStore(String service, Function<Transaction, T> query) {

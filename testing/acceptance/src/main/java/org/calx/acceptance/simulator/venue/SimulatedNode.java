@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.venue;
 
 import java.net.URI;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,7 +12,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.api.client.CommandLog;
@@ -26,6 +26,7 @@ import org.calx.api.internal.env.Waits;
 import org.calx.api.wire.EventDecoder;
 import org.calx.app.config.HostPort;
 import org.calx.app.ops.OpsServer;
+import org.calx.cluster.NodeExtent;
 import org.calx.cluster.ReplicatedExchange;
 import org.calx.model.CapacityUse;
 import org.calx.model.ProtocolVersion;
@@ -39,13 +40,28 @@ final class SimulatedNode implements LogTransport {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long MAX_RENEWAL_NS = TimeUnit.SECONDS.toNanos(3);
 
-    /** An entry of the log: a command, a timer or a new term. */
-    interface Entry extends Consumer<ReplicatedExchange> {}
+    enum Kind {
+        COMMAND,
+        TIMER,
+        NEW_TERM
+    }
+
+    /** An entry of the log. Only a command has bytes. */
+    record Entry(Kind kind, long timeNs, byte[] command) {
+        void applyTo(ReplicatedExchange core) {
+            switch (kind) {
+                case COMMAND -> core.onMessage(timeNs, new UnsafeBuffer(command), 0, command.length);
+                case TIMER -> core.onTimer(timeNs);
+                case NEW_TERM -> core.onNewLeader(timeNs);
+            }
+        }
+    }
 
     private record Sent(String part, byte[] command) {}
 
     private final Scheduler scheduler;
     private final Faults faults;
+    private final Path data;
     private final MessageDigest digest;
     private final List<Entry> entries = new ArrayList<>();
     private final List<LoggedEvent> events = new ArrayList<>();
@@ -67,6 +83,7 @@ final class SimulatedNode implements LogTransport {
     SimulatedNode(Machine machine, MessageDigest digest) {
         scheduler = machine.scheduler;
         faults = machine.faults;
+        data = machine.folder.resolve(NAME);
         this.digest = digest;
     }
 
@@ -79,11 +96,16 @@ final class SimulatedNode implements LogTransport {
         });
         loop = Thread.currentThread();
         exchange = new ReplicatedExchange(this::onBatch);
-        entries.forEach(entry -> entry.accept(exchange));
+        entries.forEach(entry -> entry.applyTo(exchange));
         term++;
         extendsCountdowns = true;
         URI admin = URI.create("http://" + adminAddress);
         OpsServer ops = OpsServer.start(new HostPort(admin.getHost(), admin.getPort()), () -> true, this::status);
+        ops.json("/extent", this::extent);
+        ops.json(
+                "/state",
+                () -> Map.of(
+                        "lastEventSequence", events.size(), "stateDigest", "%016x".formatted(exchange.stateDigest())));
         DueRoute.add(
                 ops,
                 _ -> ingress.isEmpty() && exchange.nextTimerNs() > scheduler.epochNs()
@@ -99,10 +121,10 @@ final class SimulatedNode implements LogTransport {
         int before = events.size();
         if (extendsCountdowns) {
             extendsCountdowns = false;
-            append(core -> core.onNewLeader(nowNs));
+            append(new Entry(Kind.NEW_TERM, nowNs, new byte[0]));
         }
         if (exchange.nextTimerNs() <= nowNs) {
-            append(core -> core.onTimer(nowNs));
+            append(new Entry(Kind.TIMER, nowNs, new byte[0]));
         }
         if (isAfterSkip && !ingress.isEmpty()) {
             // A service whose report overtook the gateway's would take the skipped time for the gateway's outage.
@@ -111,7 +133,7 @@ final class SimulatedNode implements LogTransport {
         }
         while (!ingress.isEmpty()) {
             byte[] command = ingress.removeFirst().command;
-            append(core -> core.onMessage(nowNs, new UnsafeBuffer(command), 0, command.length));
+            append(new Entry(Kind.COMMAND, nowNs, command));
         }
         if (events.size() > before) {
             wakeups().wakeReaders(true);
@@ -120,7 +142,7 @@ final class SimulatedNode implements LogTransport {
 
     private void append(Entry entry) {
         entries.add(entry);
-        entry.accept(exchange);
+        entry.applyTo(exchange);
     }
 
     private void onBatch(DirectBuffer buffer, int length, long firstSequence, long lastSequence) {
@@ -139,6 +161,13 @@ final class SimulatedNode implements LogTransport {
                 default -> changedNs = scheduler.nowNs();
             }
         });
+    }
+
+    /** The catalogue has the time of the log's end, so each minute counts as a new layout. */
+    private Map<String, Object> extent() {
+        String layout =
+                "minute " + TimeUnit.NANOSECONDS.toMinutes(entries.getLast().timeNs());
+        return Map.of("extent", new NodeExtent(layout, List.of(LogFile.write(entries, data))));
     }
 
     private Map<String, Object> status() {

@@ -40,6 +40,7 @@ import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueUpdate;
+import org.calx.venue.internal.backup.UnpackedLog;
 import org.calx.venue.internal.keys.FoundingOperator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -117,6 +118,7 @@ public final class SimulatedVenue implements AutoCloseable {
                 (host, port, entrance, services) -> new SimulatedPort(host, port, entrance, services, this::onAnswer);
         machine.transports.putAll(
                 Map.of(HttpTransport.class, network, LogTransport.class, node, GatewayPort.Transport.class, ports));
+        setTransport(UnpackedLog.Transport.class, LogFile::open);
     }
 
     /**
@@ -198,6 +200,11 @@ public final class SimulatedVenue implements AutoCloseable {
         return copies;
     }
 
+    /** Returns an archive in a folder outside the venue's. */
+    public VenueArchive archiveIn(Path scratch) {
+        return new VenueArchive(this, node, scratch);
+    }
+
     /** Queries the committed state of a service's store, also while the service is down. No time passes. */
     public <T> T readStore(String service, Function<Transaction, T> query) {
         return copies.readStore(service, query);
@@ -228,6 +235,13 @@ public final class SimulatedVenue implements AutoCloseable {
 
     /** Runs a {@code calx} command as a process of its own. Arrays among the arguments are spread. */
     public Result calx(Object... arguments) {
+        Result result = execute(arguments);
+        parts.configure(VenueProcess.all(folder));
+        return result;
+    }
+
+    /** Runs a command while nothing supervises the parts. */
+    Result execute(Object... arguments) {
         String[] words = words(arguments).toArray(String[]::new);
         if (viewsTerm != node.term()) {
             // The log may have been turned back.
@@ -248,7 +262,6 @@ public final class SimulatedVenue implements AutoCloseable {
         part.crash();
         commands.remove(part);
         digest.update((byte) exitCode);
-        parts.configure(VenueProcess.all(folder));
         return new Result(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }
 

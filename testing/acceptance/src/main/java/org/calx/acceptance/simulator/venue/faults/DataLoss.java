@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.calx.acceptance.simulator.venue.Copies;
+import org.calx.acceptance.simulator.venue.VenueArchive;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
-import org.calx.venue.internal.restore.AbandonedTail;
 
 /** Takes a copy, and puts it back some hours later. Banks, cards, agents and customers remember those hours. */
 final class DataLoss {
@@ -18,16 +18,20 @@ final class DataLoss {
             List.of("finance", "finance", "grid", "identity", "records", "supervision", "home", "risk");
     private static final int MAX_LOST_HOURS = 48;
 
+    /** So the restored point is made of a full copy and the changes after it. */
+    private static final Duration AFTER_FULL_COPY = Duration.ofMinutes(10);
+
     private final World world;
     private final Repairs repairs;
     private final ItemOperator operator;
-    private AbandonedTail tail;
+    private final VenueArchive archive;
     private boolean hasCopy;
 
     DataLoss(World world, Repairs repairs, ItemOperator operator) {
         this.operator = operator;
         this.world = world;
         this.repairs = repairs;
+        archive = world.venue().archiveIn(world.setup().scratch());
     }
 
     void turnStoreBack(Turn turn) {
@@ -39,11 +43,26 @@ final class DataLoss {
     }
 
     void restore(Turn turn) {
-        lose(turn, Incident.Kind.RESTORE, Incident.VENUE, Copies::ofEverything, incident -> {
-            world.venue().run(() -> {
-                world.venue().copies().markRestored(tail);
-                return null;
+        if (!hasCopy) {
+            hasCopy = true;
+            whenHealthy(Duration.ZERO, () -> {
+                archive.writePoint();
+                whenHealthy(AFTER_FULL_COPY, () -> {
+                    hasCopy = false;
+                    loseSinceNextPoint(turn);
+                });
             });
+        }
+    }
+
+    private Copies.Copy writePoint() {
+        archive.writePoint();
+        Instant time = world.now();
+        return () -> archive.restore(time);
+    }
+
+    private void loseSinceNextPoint(Turn turn) {
+        lose(turn, Incident.Kind.RESTORE, Incident.VENUE, _ -> writePoint(), incident -> {
             repairs.restart();
             world.allCustomers().forEach(customer -> customer.afterRestore(incident));
             operator.settle(turn);
@@ -62,15 +81,10 @@ final class DataLoss {
         hasCopy = true;
         whenHealthy(Duration.ZERO, () -> {
             Instant taken = world.now();
-            int keptEvents = world.venue().events().size();
             Copies.Copy copy = take.apply(world.venue().copies());
             whenHealthy(Duration.ofHours(turn.random().nextInt(1, MAX_LOST_HOURS)), () -> {
                 hasCopy = false;
                 Incident incident = world.incidents().begin(kind, target, taken);
-                tail = new AbandonedTail();
-                world.venue().events().stream()
-                        .skip(keptEvents)
-                        .forEach(lost -> tail.onEvent(lost.timestampNs(), lost.event()));
                 copy.putBack();
                 JournalFeed.SERVICES.stream()
                         .filter(service -> incident.erased("service-" + service, taken))
