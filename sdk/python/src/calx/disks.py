@@ -158,7 +158,7 @@ def _copy(folder: grid.SavedFolder) -> grid.SavedCopy:
 
 def _ticket(copy: grid.SavedCopy) -> str:
     if "ticket" not in copy:
-        raise CalxError("these are a colleague's files, and are not shared")
+        raise CalxError("these are a colleague's files, and are not shared, or your key lacks the scope rent")
     return copy["ticket"]
 
 

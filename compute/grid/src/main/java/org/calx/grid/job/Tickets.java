@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.calx.grid.internal.relay.Passes;
-import org.calx.model.ApiKey;
 import org.calx.service.Secrets;
 import org.calx.view.ApiKeys;
 
@@ -82,11 +81,7 @@ public final class Tickets {
         String[] parts = ticket.split("\\.");
         String keyId = new String(HexFormat.of().parseHex(parts[4]), UTF_8);
         return Optional.of(new Grant(Integer.parseInt(parts[0]), parts[1], Boolean.parseBoolean(parts[2]), keyId))
-                .filter(grant -> KeyAccess.isValid(
-                        apiKeys.get(),
-                        keyId,
-                        grant.mayWrite() ? KeyAccess.RENTS : ApiKey.READ | KeyAccess.RENTS,
-                        clock.millis()))
+                .filter(grant -> KeyAccess.isValid(apiKeys.get(), keyId, KeyAccess.RENTS, clock.millis()))
                 .filter(grant -> !isClosed.test(grant.accountId()))
                 .filter(grant ->
                         !grant.mayWrite() || KeyAccess.NO_KEY.equals(keyId) || !isStopped.test(grant.accountId()))

@@ -35,4 +35,10 @@ public @interface Field {
 
     /** Whether a result may hold {@code null} here. */
     boolean nullable() default false;
+
+    /**
+     * The access that a ticket, token or link in a service's result confers. A caller without it gets no such field, or an empty string if
+     * the field is required.
+     */
+    Access needs() default Access.PUBLIC;
 }

@@ -136,6 +136,11 @@ public final class Schemas {
                 ? ((ParameterizedType) component.getGenericType()).getActualTypeArguments()[0]
                 : component.getGenericType();
         properties.set(name, describe(name, schema(type), field));
+        if (field.needs() != Access.PUBLIC) {
+            properties
+                    .withObjectProperty(name)
+                    .put(ScopedFields.KEYWORD, field.needs().name());
+        }
         if (!optional && field.byDefault().isEmpty()) {
             required.add(name);
         }

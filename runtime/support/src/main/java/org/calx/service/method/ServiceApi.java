@@ -84,7 +84,20 @@ public final class ServiceApi {
         Guard guardOf(ServiceApi api);
     }
 
-    private record Bound<P extends Record, R>(MethodDeclaration declaration, Class<P> type, Handler<P, R> handler) {
+    private record Bound<P extends Record, R>(
+            MethodDeclaration declaration, Class<P> type, Handler<P, R> handler, boolean hasScopedFields) {
+        Bound(MethodDeclaration declaration, Class<P> type, Handler<P, R> handler) {
+            this(declaration, type, handler, declaration.result().findValue(ScopedFields.KEYWORD) != null);
+        }
+
+        private JsonNode answer(Caller caller, P params) {
+            JsonNode result = ApiJson.MAPPER.valueToTree(handler.handle(caller, params));
+            if (hasScopedFields) {
+                ScopedFields.withhold(declaration.result(), result, caller);
+            }
+            return result;
+        }
+
         JsonNode call(Caller caller, JsonNode valid, Executor executor, Guard guard, BooleanSupplier isLate) {
             P typed = ApiJson.MAPPER.treeToValue(valid, type);
             Supplier<JsonNode> task = () -> {
@@ -92,8 +105,7 @@ public final class ServiceApi {
                     throw ApiError.SERVICE_UNAVAILABLE.because(
                             "the call waited beyond its deadline and had no effect; try again");
                 }
-                return guard.call(
-                        declaration, caller, valid, () -> ApiJson.MAPPER.valueToTree(handler.handle(caller, typed)));
+                return guard.call(declaration, caller, valid, () -> answer(caller, typed));
             };
             try {
                 return CompletableFuture.supplyAsync(task, executor).get();

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.calx.grid.api.Instancing;
 import org.calx.grid.api.internal.autostop.Idling;
 import org.calx.grid.api.internal.secrets.SecretApi;
+import org.calx.service.method.Access;
 import org.calx.service.method.Field;
 
 /** What buyers send and see of instances' disks, and of saved working folders. Records that extend others keep their names, which the SDKs use. */
@@ -98,7 +99,10 @@ public final class Disks {
             @Field(value = "When it is deleted; absent while that is not planned.", unit = "seconds")
             Optional<Long> keptUntilS,
 
-            @Field("For its download; absent unless the caller may enter what it is a copy of.")
+            @Field(
+                    value =
+                            "For its download; absent unless the caller has the scope `rent` and may enter what it is a copy of.",
+                    needs = Access.RENT)
             Optional<String> ticket) {}
 
     /** An instance's disk and its copy. */

@@ -234,8 +234,9 @@ public record DiskCommands(Rpc rpc, DataLink data, Runnable pause, Terminal term
         Path part = file.resolveSibling(".calx-" + Digests.hex(archive));
         DataLink.Session session = data.with(() -> copy.get()
                 .ticket()
-                .orElseThrow(
-                        () -> new UserError(ExitCode.FAILED, "these are a colleague's files, and are not shared")));
+                .orElseThrow(() -> new UserError(
+                        ExitCode.FAILED,
+                        "these are a colleague's files, and are not shared, or your key lacks the scope rent")));
         try {
             new Archives(session, pause, _ -> {}).download(archive, part);
             DurableFiles.publishNew(part.toAbsolutePath(), file.toAbsolutePath());

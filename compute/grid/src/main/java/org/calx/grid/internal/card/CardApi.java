@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.internal.state.CardCredit.LineKind;
+import org.calx.service.method.Access;
 import org.calx.service.method.Field;
 
 /** The parameters and results of the card methods. */
@@ -44,7 +45,9 @@ public final class CardApi {
             @Field("What is charged.") BigDecimal amount,
             @Field("Whether it is an automatic top-up.") boolean automatic,
 
-            @Field("Stripe's page on which to pay, while it is open.")
+            @Field(
+                    value = "Stripe's page on which to pay, while it is open. It needs the scope `trade`.",
+                    needs = Access.TRADE)
             Optional<String> url,
 
             @Field("The card's brand and last four digits.") Optional<String> card,
