@@ -45,6 +45,9 @@ final class InstanceHost {
     /** What it reports of the nodes that have not failed. */
     NodeState state = NodeState.HEALTHY;
 
+    /** Whether it reports its leases as used. */
+    boolean isMetering = true;
+
     Integer temperatureC;
     List<Syncing.Fault> faults = List.of();
     Plan plan = new Plan(List.of(), List.of());
@@ -159,7 +162,7 @@ final class InstanceHost {
     private void meter() {
         List<Interval> intervals = new ArrayList<>();
         plan.leases().forEach(lease -> lease.slots()
-                .forEach(slot -> intervals.add(interval(lease.leaseId(), slot.node(), slot.units()))));
+                .forEach(slot -> intervals.add(interval(lease.leaseId(), slot.node(), isMetering ? slot.units() : 0))));
         kept.forEach(disk -> intervals.add(
                 interval(disk.leaseId(), disk.node(), disks.contains(disk.diskId()) ? disk.sizeGb() : 0)));
         if (!intervals.isEmpty()) {

@@ -138,6 +138,18 @@ class InterruptionsTest extends RelayTestBase {
         assertThat(attempts()).doesNotContain("");
     }
 
+    @Test
+    void allWaitForAHostThatFailsTheirFirstStart() {
+        failStarts();
+        submitAll("standard", 1_000);
+        pass(4 * HOUR);
+        assertThat(market.billed(ALICE)).isZero();
+
+        remedy.run();
+        pass(3 * HOUR / 2);
+        assertThat(attempts()).doesNotContain("");
+    }
+
     private String effect(String name, String before, String during, String after) {
         if (after.isEmpty()) {
             return "ends";
@@ -254,6 +266,14 @@ class InterruptionsTest extends RelayTestBase {
     }
 
     private void startAll(String tier, int budget) {
+        submitAll(tier, budget);
+        host.jump(1);
+        startAgent();
+        host.jump(1);
+        awaitHealthCheck();
+    }
+
+    private void submitAll(String tier, int budget) {
         String file = "resources: {model: H100, gpus: 1, tier: " + tier + "}\\ncommand: work\\n";
         call(ALICE, "run_batch", "'request_id': 'job', 'file': '%sname: train', 'budget': %d", file, budget);
         call(
@@ -269,10 +289,6 @@ class InterruptionsTest extends RelayTestBase {
                 file,
                 RARE_PROBE,
                 budget);
-        host.jump(1);
-        startAgent();
-        host.jump(1);
-        awaitHealthCheck();
     }
 
     /** Health checks use real connections. The clock stands until one has passed, so that every run has the same times. */

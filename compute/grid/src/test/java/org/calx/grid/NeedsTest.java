@@ -150,10 +150,10 @@ class NeedsTest extends InstanceTestBase {
     }
 
     @Test
-    void aStartThatTheHostFailsIsFreeAndTheNextGoesElsewhere() {
+    void aStartWhoseImageDoesNotSuitTheHostIsFreeAndTheNextGoesElsewhere() {
         dearHost();
         host.failsStarts = true;
-        host.failure = Optional.of(Syncing.HOST_FAULT + "its disk is full");
+        host.failure = Optional.of(Syncing.HOST_FAULT + "the image is built for linux/arm64");
         create();
         host.jump(1);
         assertThat(box().state()).isEqualTo(InstanceState.FAILED);

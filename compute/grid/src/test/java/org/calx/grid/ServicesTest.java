@@ -315,7 +315,7 @@ class ServicesTest extends RelayTestBase {
 
         // 100.00 buys 3 h 28 min 20 s of eight GPUs at 3.60.
         var lease = market.lease(ALICE, leaseOf(job));
-        assertThat(lease.endS() - lease.startS()).isEqualTo(12_500);
+        assertThat(lease.usedS()).isEqualTo(8 * 12_500);
         assertThat(service().state()).isEqualTo(ServiceState.HALTED);
         assertThat(InstanceHost.notices(market)).containsOnlyOnce("service_halted");
         assertThat(service().cost()).isEqualByComparingTo(market.billed(ALICE)).isLessThanOrEqualTo(budget);

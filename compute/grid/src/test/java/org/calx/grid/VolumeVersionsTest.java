@@ -31,6 +31,7 @@ import org.calx.grid.cli.Terminal;
 import org.calx.grid.cli.internal.VolumeCommands;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
+import org.calx.grid.client.RpcException;
 import org.calx.grid.client.internal.versions.FileEntry;
 import org.calx.grid.client.internal.versions.Version;
 import org.calx.grid.client.internal.versions.VersionWriter;
@@ -45,6 +46,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** A buyer's volume commands against the service, and an agent that knows only tar archives. */
 class VolumeVersionsTest {
@@ -65,6 +67,8 @@ class VolumeVersionsTest {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private Market market;
     private long movedBytes;
+    private long restartAtBytes = Long.MAX_VALUE;
+    private boolean isServiceUnknown;
     private long breakAtBytes = Long.MAX_VALUE;
 
     @BeforeEach
@@ -111,11 +115,24 @@ class VolumeVersionsTest {
         for (Runnable transfer : List.<Runnable>of(() -> put(false), () -> get(null))) {
             breakAtBytes = 8 * MIB;
             assertThatThrownBy(transfer::run).hasMessage("the line is down");
+            market.restart();
             market.skip(Market.HOUR);
             breakAtBytes = 2 * MIB;
             transfer.run();
         }
         assertThat(Arrays.equals(Files.readAllBytes(home.resolve("out/large")), content))
+                .isTrue();
+    }
+
+    @Test
+    void anUploadGoesOnThroughARestartOfTheVenue() throws IOException {
+        byte[] content = write("large", 9 * MIB);
+        restartAtBytes = 8 * MIB;
+        put(false);
+
+        assertThat(restartAtBytes).as("it has restarted").isEqualTo(Long.MAX_VALUE);
+        assertThat(movedBytes).isLessThan(10 * MIB);
+        assertThat(Arrays.equals(Files.readAllBytes(get(null).resolve("large")), content))
                 .isTrue();
     }
 
@@ -256,7 +273,15 @@ class VolumeVersionsTest {
         out.reset();
         Terminal terminal =
                 new Terminal(new PrintStream(out), new PrintStream(out), InputStream.nullInputStream(), false, true);
-        return new VolumeCommands(market.as(OWNER), this::exchange, () -> {}, terminal, "data");
+        return new VolumeCommands(this::call, this::exchange, () -> isServiceUnknown = false, terminal, "data");
+    }
+
+    /** A gateway that has just started does not know the service's methods yet. */
+    private JsonNode call(String method, JsonNode params) {
+        if (isServiceUnknown) {
+            throw new RpcException("method_not_found", method);
+        }
+        return market.as(OWNER).call(method, params);
     }
 
     private void put(boolean isMirror) {
@@ -313,6 +338,14 @@ class VolumeVersionsTest {
     }
 
     private DataLink.Answer exchange(String path, String ticket, byte[] body) {
+        if (movedBytes >= restartAtBytes) {
+            restartAtBytes = Long.MAX_VALUE;
+            market.restart();
+            isServiceUnknown = true;
+        }
+        if (isServiceUnknown) {
+            return new DataLink.Answer(404, new byte[0]);
+        }
         if (movedBytes >= breakAtBytes) {
             throw new IllegalStateException("the line is down");
         }

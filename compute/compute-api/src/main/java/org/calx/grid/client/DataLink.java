@@ -34,7 +34,10 @@ public interface DataLink {
         /** @return the answer's body @throws RpcException unless it succeeds */
         public byte[] exchange(String path, byte[] body) {
             Answer answer = ticket == null ? null : link.exchange(path, ticket, body);
-            if (answer == null || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+            // A gateway that has just started does not know the service yet. The request for a ticket can wait for it.
+            boolean mayBeStarting =
+                    answer != null && answer.status() == HttpURLConnection.HTTP_NOT_FOUND && path.startsWith("pieces/");
+            if (answer == null || mayBeStarting || answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
                 ticket = tickets.get();
                 answer = link.exchange(path, ticket, body);
             }

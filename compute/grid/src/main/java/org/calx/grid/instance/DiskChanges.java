@@ -11,6 +11,7 @@ import org.calx.grid.internal.state.DiskFiles;
 import org.calx.grid.internal.state.DiskState;
 import org.calx.grid.internal.storage.DiskActions;
 import org.calx.grid.internal.storage.DiskCopies;
+import org.calx.grid.internal.storage.DiskParts;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.money.UserBudgets;
 import org.calx.grid.protocol.Syncing;
@@ -259,7 +260,22 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
         }
     }
 
-    /** Rents a new disk for a saved instance, which its first job there fills from the copy. */
+    /** Gives up a disk on which nothing has run, if a place is on another node. */
+    void moveEmpty(Instance instance, InstanceRentals.Place place) {
+        if (place.node().id == instance.nodeId) {
+            return;
+        }
+        instances.disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the disk is deleted"));
+        DiskParts.rent(grid).close(instance, false);
+        grid.actor.set(instance.accountId, instance.userId);
+        try {
+            restoreAt(instance, place);
+        } catch (ApiException e) {
+            instances.discard(instance, InstanceState.FAILED, e.reason());
+        }
+    }
+
+    /** Rents a new disk, which the first job there fills from the instance's copy if it has one. */
     private void restoreAt(Instance instance, InstanceRentals.Place place) {
         DiskState state = grid.changed(instance).storage;
         instances
@@ -272,7 +288,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
         if (state.formerDisks.size() > MAX_FORMER_DISKS) {
             state.formerDisks.removeFirst();
         }
-        state.isRestored = true;
+        state.isRestored = state.copy != null;
         state.growthLeaseId = 0;
         state.copyDueS = 0;
         instance.goneS = 0;

@@ -12,6 +12,7 @@ import org.calx.grid.internal.workloads.Funds;
 import org.calx.grid.internal.workloads.Restarts;
 import org.calx.grid.market.InstanceRentals;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
@@ -30,18 +31,20 @@ record InstanceWaits(
         return instance.leftBudgetMicros != null;
     }
 
-    /** Whether a start has ended by an accident. An owner's own start that fails is reported to the owner instead. */
+    /** Whether a start has ended by an accident. An owner's own start that fails is one only if its host is at fault. */
     static boolean isInterrupted(Instance instance, Job job, Lease lease) {
         boolean hasFailedToStart = lease.state == LeaseState.REJECTED && job.isCutShort
                 || FailedStarts.isHostFault(job)
                 || job.state == JobState.FAILED && !job.hasRun && lease.fault != null;
         return lease.renewal != null
                 && (job.isCutShort && lease.use.isInterrupted
-                        || isResuming(instance) && hasFailedToStart && hasBudget(lease));
+                        || (isResuming(instance) || job.failureCause == FailureCause.HOST)
+                                && hasFailedToStart
+                                && hasBudget(lease));
     }
 
     private static boolean hasBudget(Lease lease) {
-        return lease.renewal.budgetMicros - lease.budgetedMicros() >= lease.renewal.priceMicros * lease.units;
+        return lease.carriedBudgetMicros() >= lease.renewal.priceMicros * lease.units;
     }
 
     /** Explains why a start has ended. */
@@ -64,7 +67,7 @@ record InstanceWaits(
     /** Lets an interrupted instance wait, with the rest of its budget and for no more than its price. */
     void begin(Instance instance, Lease lease, String reason) {
         instances.halt(instance, reason);
-        instance.leftBudgetMicros = lease.renewal.budgetMicros - lease.budgetedMicros();
+        instance.leftBudgetMicros = lease.carriedBudgetMicros();
         instance.priceMicros = lease.use.isOwnHoursOnly ? lease.use.awaitedPriceMicros : lease.renewal.priceMicros;
         instance.failedResumes = lease.use.isInterrupted ? 0 : instance.failedResumes + 1;
         // Each try uses up an hour's allowance, so the pauses grow.

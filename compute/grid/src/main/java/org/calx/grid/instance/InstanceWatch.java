@@ -266,7 +266,11 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 && (job.state == JobState.FAILED || lease.endS - lease.startS >= Renewals.STEP_S);
         boolean isDiskUnused = !instance.hasDisk && !isUnheard
                 || instance.isFirstStart && job.attempt == 1 && FailedStarts.isHostFault(job);
-        if (!instance.hasRun && isDiskUnused && !job.hasRun && job.exitCode == null) {
+        boolean isEmpty = !instance.hasRun && isDiskUnused && !job.hasRun && job.exitCode == null;
+        boolean isInterrupted = InstanceWaits.isInterrupted(instance, job, lease);
+        instance.isFirstStart &= isEmpty || lease.state == LeaseState.REJECTED;
+        if (isEmpty
+                && (!isInterrupted || instance.storage.copy != null || job.failureCause == FailureCause.IMAGE_UNFIT)) {
             instances.discard(instance, InstanceState.FAILED, reason);
             if (job.failureCause == FailureCause.IMAGE_MISSING) {
                 DiskParts.copies(grid).unpinImage(instance);
@@ -274,9 +278,12 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             if (instance.isSaved()) {
                 notify(instance, "disk_saved", instance.storage.copyDueS);
             }
-        } else if (InstanceWaits.isInterrupted(instance, job, lease)) {
+        } else if (isInterrupted) {
             waits().begin(instance, lease, reason);
             notify(instance, "instance_waiting", instances.disk(instance).orElseThrow().endS);
+            if (isEmpty) {
+                firstPlace(instance).ifPresent(place -> instances.changes.moveEmpty(instance, place));
+            }
         } else {
             stop(instance, reason);
         }

@@ -185,7 +185,7 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             jobs.place(grid.changed(job), lease);
             volumes.give(job);
         } catch (ApiException e) {
-            boolean isInterrupted = job.hasRun && job.isWaiting() && job.budgetMicros > 0;
+            boolean isInterrupted = job.attempt > 1 && job.isWaiting() && job.budgetMicros > 0;
             if (isInterrupted
                     || Stream.of(GridErrors.NO_CAPACITY, GridErrors.OVER_BUDGET, GridErrors.LIMIT_REACHED)
                             .anyMatch(e.error()::equals)) {

@@ -249,6 +249,9 @@ public final class Jobs {
 
         job.hasRun |= report.state() == JobState.RUNNING;
         if (restarts.onReport(job, report) || retries.onReport(job, report)) {
+            if (isFinal && report.exitCode().isEmpty()) {
+                failedStarts.onEnded(job);
+            }
             return new JobAck(report.logOffset() + data.length);
         }
         job.sealedSecrets = isFinal ? null : job.sealedSecrets;

@@ -16,6 +16,7 @@ import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.state.OfferCalendar;
 import org.calx.grid.internal.workloads.Accidents;
+import org.calx.grid.internal.workloads.Funds;
 import org.calx.grid.money.Escrow;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -172,7 +173,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         }
         lease.renewal.retryS = grid.nowS() + RETRY_S;
         leases.extensions.updateTax(lease, lease.endS + STEP_S);
-        long endS = lease.endS + Math.min(STEP_S, lease.budgetLeftS());
+        long endS = lease.endS + prepareStepS(lease);
         long coveredS = coveredS(lease);
         if (coveredS <= lease.endS) {
             return;
@@ -234,6 +235,25 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                 .mapToLong(placement -> new Tenancy(grid.contracts, placement.node, grid.nowS()).coveredS(placement))
                 .max()
                 .orElse(Tenancy.NEVER);
+    }
+
+    /**
+     * Returns the length of the next renewal. If that spends the budget of unbilled time, the cash held for that time returns first.
+     * Its allowance does not return, and so may shorten the step.
+     */
+    private long prepareStepS(Lease lease) {
+        long stepS = Math.min(STEP_S, lease.budgetLeftS());
+        long priceMicros = lease.withHeldTaxMicros(lease.renewal.priceMicros);
+        long freedMicros = lease.unbilledMicros(lease.settledS);
+        if (freedMicros == 0 || lease.budgetLeftMicros() - freedMicros >= priceMicros * lease.units) {
+            return stepS;
+        }
+
+        leases.settlement.releaseSurplus(grid.changed(lease));
+        long allowedMicros = new Funds(grid.runtime, grid.settings, grid.customers).allowanceMicros(lease.accountId);
+        long allowedS =
+                LeaseUse.affordableS(Math.min(allowedMicros, priceMicros * lease.units), priceMicros, lease.units);
+        return allowedS > 0 && grid.cardCredit.usableMicros(lease.accountId) == 0 ? Math.min(stepS, allowedS) : stepS;
     }
 
     private void requireRenewable(Lease lease, long endS) {

@@ -6,13 +6,13 @@ import java.util.Optional;
 import org.calx.grid.api.Renting.Demand;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.Reconnects;
-import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.Parties;
 import org.calx.grid.internal.state.Transactions;
 import org.calx.grid.internal.state.Wish;
 import org.calx.grid.internal.state.WorkloadStates;
 import org.calx.grid.internal.workloads.Accidents;
+import org.calx.grid.internal.workloads.FailedStarts;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.state.Amounts;
@@ -45,7 +45,7 @@ record Requeues(
     private boolean isInterrupted(Lease lease, long nowS) {
         if (lease.origin != Lease.Origin.JOB
                 || lease.renewal == null
-                || lease.budgetLeftS() < Tenancy.STEP_S
+                || lease.carriedBudgetMicros() < lease.withHeldTaxMicros(lease.renewal.priceMicros) * lease.units
                 || parties.ownership().isOverdue(lease)) {
             return false;
         }
@@ -142,13 +142,16 @@ record Requeues(
                 && nowS < clock.outages().endS(job.interruptedS, DELIVERY_S)) {
             return true;
         }
+        if (FailedStarts.awaitsFirstStart(job)) {
+            leases.jobMatcher.failedStarts().onEnded(job);
+        }
         workloadStates.restart(job, job.message);
         job.avoidedClusters = Accidents.isUnusable(lease, nowS) ? List.of(lease.clusterId) : List.of();
         job.failureCause = null;
         lease.jobs.remove(job);
         job.leaseId = 0;
         job.wish = wish(lease, job);
-        job.budgetMicros = lease.budgetLeftMicros();
+        job.budgetMicros = lease.carriedBudgetMicros();
         job.earlierMicros += lease.billedMicros + Accruals.micros(lease);
         job.submittedS = nowS;
         job.retryS = nowS;

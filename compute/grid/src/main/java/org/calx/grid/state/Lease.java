@@ -445,9 +445,38 @@ public final class Lease extends Document {
         return micros;
     }
 
-    /** What all its hours count against a budget. */
+    /** What its hours count against a budget. While it runs, time without usage counts until it is settled. */
     public long budgetedMicros() {
-        return valueMicros(startS, endS) + addedTaxMicros + heldTaxMicros(settledS, endS);
+        return budgetedMicros(isOver() ? reportedS() : settledS);
+    }
+
+    private long budgetedMicros(long finalS) {
+        return valueMicros(startS, endS) - unbilledMicros(finalS) + addedTaxMicros + heldTaxMicros(settledS, endS);
+    }
+
+    /** The rest of a renewing lease's budget, which its workload takes to its next lease. */
+    public long carriedBudgetMicros() {
+        return Math.max(0, renewal.budgetMicros - budgetedMicros(reportedS()));
+    }
+
+    /** The time before which its usage can no longer rise. */
+    private long reportedS() {
+        return placements.stream()
+                .filter(each -> Math.max(each.completeS, Math.max(each.fromS, settledS)) < each.toS)
+                .mapToLong(each -> Math.max(each.completeS, settledS))
+                .min()
+                .orElse(endS);
+    }
+
+    /** The value of the time without usage before a moment. */
+    public long unbilledMicros(long toS) {
+        long untilS = Math.min(endS, toS);
+        long micros = valueMicros(startS, untilS);
+        for (Map.Entry<Long, Long> price : pricesMicros.descendingMap().entrySet()) {
+            micros -= Amounts.valueMicros(price.getValue(), 1, usedUnitS(price.getKey(), untilS));
+            untilS = Math.min(untilS, price.getKey());
+        }
+        return Math.max(0, micros);
     }
 
     /** The most that an interval can cost the buyer, rounded up. */

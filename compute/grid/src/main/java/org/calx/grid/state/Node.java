@@ -71,6 +71,9 @@ public final class Node extends Document {
     /** Why it does not earn, as its provider was last notified; null if it earns. */
     public String notifiedStop;
 
+    /** When it last failed to start a workload; 0 if it never has. */
+    public long failedStartS;
+
     public transient Cluster cluster;
     public transient long seenS;
 

@@ -24,17 +24,29 @@ final class FolderScripts {
               [ ! -f "$job/outputs" ] || while IFS= read -r path; do unlock "$path"; done <"$job/outputs"
               tar -xof "$job/checkpoint.tar"
             }
+            # A job that dies with its host leaves no mark, so its files are compared with those that arrived.
+            changed_files() {
+              if [ -f "$marks/.saved" ]; then
+                find "./$path" ! -type d -newer "$marks/.saved"
+              elif [ -s "$marks/.arrived" ] && command -v stat >/dev/null; then
+                find "./$path" ! -type d | describe | LC_ALL=C sort - "$marks/.arrived" "$marks/.arrived" | LC_ALL=C uniq -u | cut -d' ' -f3-
+              else
+                find "./$path" ! -type d
+              fi
+            }
             restore_volumes() {
               [ -f "$job/volumes" ] || return 0
               while read -r name path; do
+                marks=.calx-volumes/$path
                 if [ -f "$job/volume-$name.tar" ] && [ -e "./$path" ]; then
                   unlock "$path"
-                  saved=.calx-volumes/$path/.saved
-                  if [ -f "$saved" ]; then find "./$path" ! -type d -newer "$saved"; else find "./$path" ! -type d; fi |
-                    keep && rm -rf "./$path" || return
+                  changed_files | keep && rm -rf "./$path" || return
                 fi
-                mkdir -p "./$path" || return
-                [ ! -f "$job/volume-$name.tar" ] || tar -xof "$job/volume-$name.tar" -C "./$path" || return
+                mkdir -p "./$path" "$marks" || return
+                [ -f "$job/volume-$name.tar" ] || continue
+                tar -xof "$job/volume-$name.tar" -C "./$path" || return
+                find "./$path" ! -type d | describe >"$marks/.arrived"
+                rm -f "$marks/.saved"
               done <"$job/volumes"
             }
             describe() { tr '\\n' '\\0' | xargs -0 -r stat -c '%s %Y %n' 2>/dev/null | LC_ALL=C sort -u; }

@@ -165,6 +165,53 @@ class GpuHostTest extends AgentTestBase {
         assertThat(cudaChecks()).containsExactly("unknown");
     }
 
+    /** Each step plays a public bug report, named by its repository at NVIDIA and its number. */
+    @Test
+    void faultsThatUsersOfNvidiasToolsHaveReported() throws Exception {
+        live(0);
+        driver.logXid(0, 69);
+        live(30);
+        assertThat(states())
+                .as("k8s-device-plugin 189: Xid 69 takes a GPU away for good")
+                .containsExactly(GpuState.READY, GpuState.READY);
+
+        driver.set(1, Condition.ECC_ERROR);
+        live(30);
+        assertThat(states())
+                .as("k8s-device-plugin 267: a GPU with an uncorrectable error gets work")
+                .containsExactly(GpuState.READY, GpuState.UNUSABLE);
+
+        driver.set(1, Condition.CUDA_BROKEN);
+        restartAgent();
+        live(30);
+        assertThat(states())
+                .as("go-dcgm 52: one GPU without a context fails its neighbour too")
+                .containsExactly(GpuState.READY, GpuState.UNUSABLE);
+
+        driver.set(1, Condition.INIT_BROKEN);
+        restartAgent();
+        live(30);
+        assertThat(states())
+                .as("libnvidia-container 103: CUDA has an unknown error until a reboot")
+                .containsExactly(GpuState.UNUSABLE, GpuState.UNUSABLE);
+        driver.reboot();
+        restartAgent();
+        live(30);
+        assertThat(node().withdrawn()).isEmpty();
+
+        JobView job = submit("echo ran; sleep 600", Optional.empty());
+        await(() -> log(job).length > 0);
+        try (AutoCloseable _ = driver.delayResets()) {
+            driver.logXid(0, 48);
+            pass(30);
+            restartAgent();
+            pass(30);
+            assertThat(states())
+                    .as("k8s-device-plugin 111: a restart forgets a double-bit error")
+                    .containsExactly(GpuState.UNUSABLE, GpuState.READY);
+        }
+    }
+
     private LeaseView rent(String name) {
         return buyer.call(
                 "rent", new Rent(name, Demand.of(model(), 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);

@@ -171,6 +171,17 @@ class WorkingFolderTest extends AgentTestBase {
     }
 
     @Test
+    void afterARebootOnlyTheChangedFilesOfAVolumeAreKept() throws IOException {
+        String reader = "volumes: {v: {name: cache, read_only: true}}\ncommand: ";
+        run("volumes: {v: cache}\ncommand: echo saved | tee v/model v/edited");
+        run(reader + "echo more >> v/edited; touch -d '1 day ago' v/added");
+        // A job that dies with its host does not write this mark.
+        Files.deleteIfExists(onLease().resolve(".calx-volumes/v/.saved"));
+
+        assertThat(run(reader + "cat v/model; cd .calx-kept/3/v; echo *")).endsWith("saved\nadded edited\n");
+    }
+
+    @Test
     void aVolumeWithAReadOnlyFolderIsRestoredOverItsEarlierCopy() throws IOException {
         run("volumes: {v: cache}\ncommand: mkdir v/module; echo saved > v/module/file; chmod -R a-w v/module");
 

@@ -48,6 +48,10 @@ public final class ScriptedDriver {
         FABRIC_DOWN,
         /** Its sensors are normal, and CUDA gets no context. */
         CUDA_BROKEN,
+        /** Its sensors are normal, and CUDA cannot be initialised on any GPU. */
+        INIT_BROKEN,
+        /** It counts an uncorrectable memory error, of which the kernel's log says nothing. */
+        ECC_ERROR,
         /** It is a small card for the screen. */
         DISPLAY
     }

@@ -10,6 +10,7 @@ int cuInit(unsigned flags) {
   FILE *file = fopen("@STATE@", "r");
   if (!file || !fgets(states, sizeof states, file)) return NO_DEVICE;
   fclose(file);
+  if (strchr(states, 'I')) return UNKNOWN;
   return strchr(states, 'M') ? DRIVER_MISMATCH : strchr(states, 'F') ? SYSTEM_NOT_READY : 0;
 }
 

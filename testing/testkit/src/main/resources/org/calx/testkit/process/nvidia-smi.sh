@@ -16,18 +16,20 @@ for state in $states; do
   gpu=$((gpu + 1))
   [ -e '@ROOT@/proc' ] || [ -e /dev/nvidia$gpu ] || continue
   name='NVIDIA H100 80GB HBM3' uuid=GPU-@ID@-0000-0000-0000-00000000000$gpu
-  memory='81559 MiB' heat='78 C' fabric=Completed status=Success
+  memory='81559 MiB' heat='78 C' fabric=Completed status=Success errors=0
   case $state in
     D) name='NVIDIA T400 4GB' memory='4096 MiB' fabric=N/A status=N/A ;;
+    E) errors=1 ;;
     H) heat='86 C' ;;
     F) fabric='In Progress' status=N/A ;;
-    L) memory='GPU is lost'; heat=$memory fabric=$memory status=$memory ;;
+    L) memory='GPU is lost'; errors=$memory heat=$memory fabric=$memory status=$memory ;;
   esac
   case $1 in
     -q) echo "<gpu id=\"00000000:3$gpu:00.0\"><product_name>$name</product_name><uuid>$uuid</uuid>
       <fb_memory_usage><total>$memory</total></fb_memory_usage><temperature><gpu_temp>$heat</gpu_temp></temperature>
+      <ecc_errors><volatile><dram_uncorrectable>$errors</dram_uncorrectable></volatile></ecc_errors>
       <fabric><state>$fabric</state><status>$status</status></fabric></gpu>" ;;
-    --scripted-work) case $state in F | L | C) echo 'CUDA error'; exit 1 ;; esac ;;
+    --scripted-work) case $state in F | L | C | I | E) echo 'CUDA error'; exit 1 ;; esac ;;
     *) echo "GPU $gpu: $name (UUID: $uuid)" ;;
   esac
 done

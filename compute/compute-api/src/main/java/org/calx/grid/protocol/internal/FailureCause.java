@@ -10,6 +10,8 @@ import org.calx.grid.protocol.Syncing;
  * are part of the protocol and never change. Only this class reads them, as a report arrives.
  */
 public enum FailureCause {
+    /** The image needs another processor or driver, so waiting for this host is no remedy. */
+    IMAGE_UNFIT("^" + Syncing.HOST_FAULT + "(the image (is built for|needs) |.*no (matching manifest|image found in))"),
     /** The host could not start the job, and another host may be able to. */
     HOST("^" + Syncing.HOST_FAULT),
     /** The run has ended without a trace. */
@@ -34,6 +36,11 @@ public enum FailureCause {
 
     FailureCause(String marker) {
         this.marker = Pattern.compile(marker);
+    }
+
+    /** Whether a cause, which may be null, means that a host could not start a job. */
+    public static boolean isFailedStart(FailureCause cause) {
+        return cause == HOST || cause == IMAGE_UNFIT;
     }
 
     /** Returns the cause that a report's text marks, or null if it marks none. */

@@ -153,11 +153,15 @@ public final class VolumeCommands {
     }
 
     private VolumeDetails save(OpenedVolume opened, Optional<String> archive) {
-        return client.call("save_volume", new SaveVolume(name, opened.version(), archive), VolumeDetails.class);
+        return client.persist("save_volume", new SaveVolume(name, opened.version(), archive), VolumeDetails.class);
     }
 
     private Archives archives(VolumeUse use, Optional<Long> version) {
-        return new Archives(data.with(() -> open(use, version).ticket()), pause, this::onMoved);
+        // After a restart, the gateway answers before it knows the service's methods.
+        OpenVolume request = new OpenVolume(name, use, version);
+        DataLink.Session session = data.with(
+                () -> client.persist("open_volume", request, OpenedVolume.class).ticket());
+        return new Archives(session, pause, this::onMoved);
     }
 
     private PieceReader reader(VolumeUse use, OpenedVolume opened) {

@@ -19,6 +19,9 @@ public final class NodeNotices {
     /** A node that was only warm or busy must stay well this long, so that one on the edge sends few notifications. */
     private static final long CALM_S = 3_600;
 
+    /** How long a failed start counts, also after its workload has left. It outlasts the pauses between retries. */
+    private static final long FAILED_START_S = 2 * CALM_S;
+
     /** A node's condition, whose name is the notification's state. */
     private enum Condition {
         NODE_EARNING(0),
@@ -91,7 +94,8 @@ public final class NodeNotices {
             return node.silent ? Condition.NODE_SILENT : Condition.NODE_FAILED;
         } else if (node.state == NodeState.DRAINING && node.unusableGpus() > 0) {
             return Condition.GPU_UNUSABLE;
-        } else if (node.bookings.stream().anyMatch(booking -> booking.covers(nowS) && booking.isUnusable())) {
+        } else if (nowS - node.failedStartS < FAILED_START_S
+                || node.bookings.stream().anyMatch(booking -> booking.covers(nowS) && booking.isUnusable())) {
             return Condition.LEASE_UNDELIVERED;
         }
         boolean isSold = node.isSellable(Enrolment.GradeClass.C, clock)

@@ -26,6 +26,7 @@ import org.calx.grid.job.Batches;
 import org.calx.grid.job.TaskRunner;
 import org.calx.grid.market.Renewals;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Deployment.Replica;
@@ -209,8 +210,9 @@ final class Replicas {
         // An accident is no sign of a broken file, and must not halt the service.
         boolean isAccident =
                 own != null && (Accidents.isBroken(own, clock.nowS()) || Accidents.isDown(own, clock.nowS()));
-        if (replica.version == service.servedVersion
-                && FailedStarts.isHostFault(workloads.jobs().find(replica.jobId).orElseThrow())) {
+        Job job = workloads.jobs().find(replica.jobId).orElseThrow();
+        if (FailedStarts.isHostFault(job)
+                && (job.failureCause == FailureCause.HOST || replica.version == service.servedVersion)) {
             service.retryS = clock.realS()
                     + (own != null && service.failedS.containsKey(own.clusterId) ? HOST_PAUSE_S : PAUSE_S);
         } else if (!wasStable && !isAccident && replica.version == service.version && replica.drainingS == 0) {
@@ -219,8 +221,7 @@ final class Replicas {
         }
         if (replica.version == service.version) {
             service.failedS.values().removeIf(timeS -> clock.realS() - timeS >= AVOID_S);
-            leases.find(workloads.jobs().find(replica.jobId).orElseThrow().leaseId)
-                    .ifPresent(lease -> service.failedS.put(lease.clusterId, clock.realS()));
+            leases.find(job.leaseId).ifPresent(lease -> service.failedS.put(lease.clusterId, clock.realS()));
         }
         retire(service, replica, reason);
     }

@@ -70,7 +70,7 @@ record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> l
                 && lease.renewal != null
                 // Its account's own hours can be sold at any moment.
                 && (lease.endS - clock.nowS() <= LEAD_S || lease.hasDrawsAfter(clock.nowS()))
-                && lease.budgetLeftS() == 0
+                && lease.budgetLeftS() < Renewals.STEP_S
                 && freeMicros(service) >= Amounts.valueMicros(lease.renewal.priceMicros, lease.units, MIN_STEP_S);
     }
 
@@ -90,7 +90,7 @@ record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> l
             if (isShort(service, lease)) {
                 long stepMicros = Amounts.valueMicros(
                         lease.withHeldTaxMicros(lease.renewal.priceMicros), lease.units, Renewals.STEP_S);
-                long grantedMicros = Math.min(stepMicros, freeMicros(service));
+                long grantedMicros = Math.min(stepMicros, lease.budgetLeftMicros() + freeMicros(service));
                 transactions.changed(lease).renewal.budgetMicros = valueMicros(lease) + grantedMicros;
             }
         }

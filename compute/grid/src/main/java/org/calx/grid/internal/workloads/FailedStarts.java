@@ -25,23 +25,34 @@ public record FailedStarts(
         return job.state == JobState.FAILED
                 && !job.hasRun
                 && job.exitCode == null
-                && job.failureCause == FailureCause.HOST;
+                && FailureCause.isFailedStart(job.failureCause);
     }
 
-    /** Takes a job that its agent has just reported as over. It needs an open transaction. */
+    /** Whether a job waits after its host's fault, and nothing of it has ever run. */
+    public static boolean awaitsFirstStart(Job job) {
+        return job.isOpen() && !job.hasRun && job.startedAttempt == 0 && job.failureCause == FailureCause.HOST;
+    }
+
+    /** Takes a job whose attempt is over. It needs an open transaction. */
     public void onEnded(Job job) {
         Lease lease = leases.get(job.leaseId);
-        if (!isHostFault(job) || lease == null) {
+        if (lease != null && job.failureCause == FailureCause.HOST) {
+            lease.placements.stream()
+                    .filter(placement -> placement.node != null && placement.toS >= lease.endS)
+                    .forEach(placement -> transactions.changed(placement.node).failedStartS = clock.nowS());
+        }
+        if (lease == null || !isHostFault(job) && !awaitsFirstStart(job)) {
             return;
         }
         Map<Long, Long> failedS = transactions.changed(customers.account(job.accountId)).failedStartsS;
         failedS.values().removeIf(timeS -> clock.nowS() - timeS >= AVOID_S);
         failedS.put(lease.clusterId, clock.nowS());
-        if (lease.origin == Lease.Origin.JOB && lease.isOver() && job.attempt == 1) {
+        boolean isUnused = job.isOpen() ? lease.jobs.size() == 1 : lease.isOver() && job.attempt == 1;
+        if (lease.origin == Lease.Origin.JOB && isUnused) {
             leaseStates.note(lease, "not billed, since its host could not start it");
             for (Placement placement : lease.placements) {
                 placement.usage.set(lease.settledS, Long.MAX_VALUE, 0);
-                placement.completeS = lease.endS;
+                placement.completeS = Math.min(lease.endS, clock.nowS());
             }
         }
     }

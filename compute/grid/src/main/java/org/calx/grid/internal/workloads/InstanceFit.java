@@ -56,7 +56,8 @@ public record InstanceFit(Instance instance) {
     public void settleOn(Node node) {
         instance.image = image(node);
         instance.imageChoices = List.of();
-        instance.isFirstStart = instance.jobId == 0;
+        // The venue's retries of a first start still find an empty disk.
+        instance.isFirstStart = instance.jobId == 0 || instance.isFirstStart && instance.leftBudgetMicros != null;
     }
 
     private boolean isUnchecked() {

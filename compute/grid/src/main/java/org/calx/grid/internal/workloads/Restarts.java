@@ -1,5 +1,6 @@
 package org.calx.grid.internal.workloads;
 
+import java.time.Duration;
 import java.util.List;
 import org.calx.grid.internal.state.GridClock;
 import org.calx.grid.internal.state.LeaseStates;
@@ -11,6 +12,7 @@ import org.calx.grid.protocol.internal.FailureCause;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
+import org.calx.grid.state.Texts;
 
 /**
  * The one rule for a workload that has lost its processes, as in a reboot, on a failed node, or while the venue was away: its owner is
@@ -34,6 +36,9 @@ public record Restarts(
 
     private static final long QUICK_S = 300;
 
+    /** A job that no host has started in a week of tries fails. */
+    private static final long MAX_FIRST_STARTS = Duration.ofDays(7).toSeconds() / PAUSE_S;
+
     /** How long the next attempt waits for the outputs from which it would go on. */
     private static final long MAX_DELIVERY_S = 3_600;
 
@@ -48,15 +53,16 @@ public record Restarts(
         if (job.interruptedS > 0) {
             return true;
         }
-        if (job.hasRun && job.deadline == null && isFailedByHost(report)) {
+        boolean isPaused =
+                job.deadline == null && isFailedByHost(report) && (job.hasRun || waitsForFirstStart(job, report));
+        if (isPaused) {
             pause(job);
         } else if (!isKilledByHardware(job, report) && !outlivesLoss(job, report)) {
             return false;
         }
-        workloads.interrupt(
-                job,
-                "its processes were lost; it starts again "
-                        + (job.instanceId != 0 ? "with its disk" : "from its checkpoint, if it has one"));
+        String loss = "its processes were lost; it starts again "
+                + (job.instanceId != 0 ? "with its disk" : "from its checkpoint, if it has one");
+        workloads.interrupt(job, isPaused ? Texts.line(report.message().orElseThrow()) : loss);
         job.awaitsOutputs = report.state() == JobState.CANCELLED
                 || isKilledByHardware(job, report) && report.exitCode().isPresent();
         leaseStates.note(
@@ -65,6 +71,15 @@ public record Restarts(
                         + report.message().orElse("its processes were lost"));
         restartIfDue(job);
         return true;
+    }
+
+    /** Only a job that renews can rent other machines. An instance or a service waits by itself, and starts a new job. */
+    private boolean waitsForFirstStart(Job job, ReportJob report) {
+        return FailureCause.decode(report.message()) == FailureCause.HOST
+                && leases.get(job.leaseId).renewal != null
+                && job.instanceId == 0
+                && job.serviceId == 0
+                && job.attempt < MAX_FIRST_STARTS;
     }
 
     /** Delays the next attempt. Until one runs, the lease does not renew. */
@@ -94,7 +109,7 @@ public record Restarts(
     private static boolean isFailedByHost(ReportJob report) {
         return report.state() == JobState.FAILED
                 && report.exitCode().isEmpty()
-                && FailureCause.decode(report.message()) == FailureCause.HOST;
+                && FailureCause.isFailedStart(FailureCause.decode(report.message()));
     }
 
     /** A program whose GPU breaks exits with an error of its own. */

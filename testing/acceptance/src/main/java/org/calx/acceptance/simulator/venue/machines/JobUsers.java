@@ -113,11 +113,11 @@ final class JobUsers {
                 turn.customer(), job.get("job_id").asLong(), program, true, volume, nowS, hours * Draws.HOUR_S));
     }
 
-    /** Runs a job that renews, with a budget that also covers some lost hours. */
+    /** Runs a job that renews, with a budget that mostly covers some lost hours too, and sometimes ends it. */
     static void train(Scene scene, Turn turn) {
         int gpus = turn.random().nextInt(1, 3);
         Program program = program(turn, turn.random().nextInt(4, 12));
-        BigDecimal budget = Draws.price(turn, 10, 30).multiply(BigDecimal.valueOf(gpus));
+        BigDecimal budget = Draws.price(turn, 3, 25).multiply(BigDecimal.valueOf(gpus));
         String file = file(
                 program, "resources: {model: %s, gpus: %s}".formatted(Draws.model(scene.world), gpus), results(null));
         scene.allow(turn, budget);
