@@ -150,6 +150,8 @@ class Story:
 
         ports = ["--http", HTTP_PORT, "--port", 9000]
         first.calx("init", first.folder, "--hours", "always", *ports, program=self.previous)
+        config = first.folder / "venue.conf"
+        config.write_text(config.read_text().replace("trial = false", "trial = true"))
         first.up(self.previous)
         until("the old release runs", first.starts)
         operate("fixing", "--product", "H100", "--price", "2.50")

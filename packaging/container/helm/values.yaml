@@ -8,6 +8,7 @@ nodes: 1
 # A secret with node-0.tar and so on, the folders of `calx init --hosts`. See "Containers" in docs/operating/processes.md.
 hostsSecret: ""
 # Options of calx init, used at the first start of a venue with one node.
+# Once customers have money, calx status fails without --trial or an archive; see docs/operating/protect.md.
 initArgs: []
 # Further lines of venue.conf, such as trusted-proxies or runtime.heap.
 settings: ""
