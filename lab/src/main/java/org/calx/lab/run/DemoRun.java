@@ -122,7 +122,11 @@ public final class DemoRun {
         NodeState state = quietState(venue);
         readTo(state.lastEventSequence(), events);
         RunReport report = new RunReport(
-                venue.url(), tally, state.invariantsChecked(), HexFormat.of().toHexDigits(state.stateDigest()));
+                venue.url(),
+                tally,
+                state.invariantsChecked(),
+                state.lastEventSequence(),
+                HexFormat.of().toHexDigits(state.stateDigest()));
         if (json != null) {
             report.writeTo(json);
         }
@@ -185,7 +189,8 @@ public final class DemoRun {
         while (true) {
             LockSupport.parkNanos(QUIET_NS);
             NodeState after = state(all);
-            if (after.lastEventSequence() == before.lastEventSequence()) {
+            if (after.lastEventSequence() == before.lastEventSequence()
+                    && after.stateDigest() == before.stateDigest()) {
                 return after;
             }
             before = after;

@@ -15,9 +15,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param url where it listened
  * @param tally what happened
  * @param invariantsChecked checks that the core made of itself, all passed
- * @param stateDigest digest of the state at the end, as {@code calx digest} prints it for the data folder
+ * @param lastEvent sequence number of the last event that the report covers; a timer of the core can still fire while the nodes stop
+ * @param stateDigest digest of the state after that event, as {@code calx digest --event} prints it for the data folder
  */
-record RunReport(String url, EventTally tally, long invariantsChecked, String stateDigest) {
+record RunReport(String url, EventTally tally, long invariantsChecked, long lastEvent, String stateDigest) {
 
     private static final ObjectMapper JSON = JsonMapper.builder().build();
 
@@ -34,6 +35,7 @@ record RunReport(String url, EventTally tally, long invariantsChecked, String st
         fields.put("expiries", tally.expiries());
         fields.put("rejects", rejects);
         fields.put("invariantsChecked", invariantsChecked);
+        fields.put("lastEvent", lastEvent);
         fields.put("stateDigest", stateDigest);
         return JSON.writeValueAsString(fields);
     }

@@ -27,10 +27,10 @@ class RunReportTest {
 
         assertThat(tally.tradable()).contains("H100-29JAN27");
         assertThat(tally.lastSequence()).isEqualTo(8);
-        assertThat(new RunReport("http://127.0.0.1:1", tally, 42, "00000000000000ff").json())
+        assertThat(new RunReport("http://127.0.0.1:1", tally, 42, 7, "00000000000000ff").json())
                 .isEqualTo("{\"url\":\"http://127.0.0.1:1\",\"orders\":0,\"trades\":0,\"indexFixings\":1,"
                         + "\"settlements\":1,\"expiries\":1,\"rejects\":{\"MARKET_CLOSED\":1},"
-                        + "\"invariantsChecked\":42,\"stateDigest\":\"00000000000000ff\"}");
+                        + "\"invariantsChecked\":42,\"lastEvent\":7,\"stateDigest\":\"00000000000000ff\"}");
     }
 
     private void tell(ExchangeEvent event) {

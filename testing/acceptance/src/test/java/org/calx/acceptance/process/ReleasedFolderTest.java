@@ -92,9 +92,15 @@ class ReleasedFolderTest {
         String output = Calx.output("demo", "--http", 0, "--for", "1s", "--dir", data, "--json", json);
 
         assertThat(output).startsWith("listening ").contains("\nEnded: ");
-        assertThat(Calx.output("digest", "--dir", data).lines())
-                .containsExactly(
-                        JsonMapper.shared().readTree(json).get("stateDigest").asString());
+        JsonNode report = JsonMapper.shared().readTree(json);
+        assertThat(Calx.output(
+                                "digest",
+                                "--dir",
+                                data,
+                                "--event",
+                                report.get("lastEvent").asLong())
+                        .lines())
+                .contains(report.get("stateDigest").asString());
     }
 
     private static InputStream resource(String name) {
