@@ -7,7 +7,9 @@ import tarfile
 import tempfile
 import unittest
 from pathlib import Path
+from unittest.mock import patch
 
+from calx.archives import Store
 from calx.errors import CalxError
 from calx.unpack import unpack
 
@@ -20,6 +22,14 @@ class UnpackTest(unittest.TestCase):
         self.addCleanup(home.cleanup)
         self.home = Path(home.name)
         self.archive = self.home / "outputs.tar"
+
+    def test_programs_from_windows_are_executable(self) -> None:
+        for name, content in {"train.sh": "echo", "run": "#!/bin/sh", "data.csv": "1"}.items():
+            (self.home / name).write_text(content)
+        with patch("calx.archives._HAS_EXECUTE_BITS", False), patch.object(Store, "put") as put:
+            Store("", str).upload(self.home)
+        with tarfile.open(fileobj=io.BytesIO(put.call_args_list[0].args[0])) as sent:
+            self.assertEqual({"./train.sh", "./run"}, {each.name for each in sent if each.mode & 0o100})
 
     def test_what_tar_packed_comes_back_also_over_an_earlier_copy(self) -> None:
         source, copy = self.home / "source", self.home / "copy"

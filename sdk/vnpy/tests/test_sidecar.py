@@ -274,6 +274,17 @@ class SidecarTest(unittest.TestCase):
         self.run_for(10)
         self.assertEqual((asked + 1, ""), (self.counter.subscriptions, self.session.failure))
 
+    def test_the_minimum_volume_binds_only_opening_orders(self) -> None:
+        self.counter.contract = replace(FUTURE, min_volume=4)
+        self.start()
+        self.order(1, True, 3)
+        self.assertIn("at least 4 lots", self.messages("order")[-1]["reason"])
+        self.order(2, True, 4)
+        self.counter.fill(self.counter.working()[0], 4)
+        self.run_for(1)
+        self.order(3, False, 1)
+        self.assertEqual([1], [order.volume for order in self.counter.working()])
+
     def test_an_order_is_cut_to_the_largest_that_the_contract_allows(self) -> None:
         self.counter.contract = replace(FUTURE, max_volume=20)
         self.start()

@@ -23,6 +23,8 @@ _MAX_TRIES = 30
 _PROJECT_DIGITS = 16
 _TIMEOUT_S = 300
 _PROGRESS_BYTES = 256 << 20
+_HAS_EXECUTE_BITS = os.name != "nt"
+_ELF = b"\x7fELF"
 
 
 class RejectedPieceError(CalxError):
@@ -91,6 +93,8 @@ class Store:
             info.type = tarfile.DIRTYPE
         elif path.is_file():
             info.size = status.st_size
+            if not _HAS_EXECUTE_BITS:
+                info.mode = 0o755 if _is_program(path) else 0o644
         else:
             return
         self._append(info.tobuf(tarfile.GNU_FORMAT))
@@ -167,6 +171,11 @@ def files(folder: Path) -> list[Path]:
     """What travels of a folder: not what may hold secrets, belongs to this machine, or is ignored."""
     root = folder.resolve()
     return [folder / path.relative_to(root) for path, _ in _chosen(folder).entries.values()]
+
+
+def _is_program(path: Path) -> bool:
+    with path.open("rb") as content:
+        return path.suffix == ".sh" or content.read(len(_ELF)).startswith((b"#!", _ELF))
 
 
 def _chosen(folder: Path) -> FolderFiles:

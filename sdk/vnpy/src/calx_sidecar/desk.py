@@ -88,6 +88,16 @@ class Desk:
                 price=request["price"] / MICROS,
             )
         )
+        # The minimum binds only what opens a position, so that a smaller rest can still be closed.
+        parts = [
+            part
+            for part in parts
+            if part.volume >= contract.min_volume or part.offset not in (Offset.OPEN, Offset.NONE)
+        ]
+        if not parts:
+            reason = f"an opening order in {contract.symbol} needs at least {contract.min_volume:g} lots"
+            self._output.send("order", ref=request["ref"], state=REJECTED, filled=0, reason=reason)
+            return
         only_closes = all(part.offset not in (Offset.OPEN, Offset.NONE) for part in parts)
         client, closes = request.get("client", ""), request.get("closes", only_closes)
         is_over_share = self._budget.exceeds_share(contract.symbol, client, len(parts), closes)

@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.calx.app.CsvTable;
 import org.calx.pricing.OptionType;
 import org.calx.pricing.surface.ExpiryQuotes;
@@ -36,11 +38,29 @@ final class DeribitChain {
 
     private DeribitChain() {}
 
+    /** Its options' names show the kind, so that a rejection asks only for the columns that this kind lacks. */
     static boolean isOne(CsvTable table) {
         return name(table) >= 0
-                && table.place("bid_price") >= 0
-                && table.place("ask_price") >= 0
-                && table.place("underlying_price") >= 0;
+                && (missing(table).isEmpty()
+                        || table.place("security_type") < 0
+                                && IntStream.range(0, table.size())
+                                        .anyMatch(row -> !underlying(table, row).isEmpty()));
+    }
+
+    private static List<String> missing(CsvTable table) {
+        return Stream.of("bid", "ask", "underlying")
+                .filter(price -> quote(table, price) < 0)
+                .map(price -> price + "_price")
+                .toList();
+    }
+
+    /** The column of a price, as a book summary or a ticker names it; -1 if there is none. */
+    private static int quote(CsvTable table, String price) {
+        return Stream.of(price + "_price", "best_" + price + "_price", "best_" + price)
+                .mapToInt(table::place)
+                .filter(place -> place >= 0)
+                .findFirst()
+                .orElse(-1);
     }
 
     /** {@code BTC} or {@code BTC_USDC}; empty for a row that is no option. */
@@ -54,6 +74,9 @@ final class DeribitChain {
     }
 
     static List<ExpiryQuotes> read(CsvTable table) {
+        if (!missing(table).isEmpty()) {
+            table.requireColumns(missing(table));
+        }
         int name = name(table);
         int time = table.place("timestamp") >= 0 ? table.place("timestamp") : table.place("creation_timestamp");
         if (time < 0) {
@@ -78,8 +101,8 @@ final class DeribitChain {
     private static void add(CsvTable table, int row, String name, Instant asOf, ChainBook book) {
         Matcher option = OPTION.matcher(name);
         if (!option.matches()
-                || table.text(row, table.place("bid_price")).isEmpty()
-                || table.text(row, table.place("ask_price")).isEmpty()) {
+                || table.text(row, quote(table, "bid")).isEmpty()
+                || table.text(row, quote(table, "ask")).isEmpty()) {
             book.leaveOut(row);
             return;
         }
@@ -96,8 +119,8 @@ final class DeribitChain {
                 forward,
                 option.group(4).equals("C") ? OptionType.CALL : OptionType.PUT,
                 Double.parseDouble(option.group(3).replace('d', '.').replace('D', '.')),
-                table.number(row, table.place("bid_price")) / unit,
-                table.number(row, table.place("ask_price")) / unit);
+                table.number(row, quote(table, "bid")) / unit,
+                table.number(row, quote(table, "ask")) / unit);
     }
 
     private static Instant expiry(CsvTable table, int row, String day) {

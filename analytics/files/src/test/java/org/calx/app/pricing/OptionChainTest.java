@@ -102,4 +102,14 @@ class OptionChainTest {
             assertThat(one.quotes().getFirst().mid()).isEqualTo((80 + 0.98 * 300) / 0.98 / 6000, within(1e-9));
         });
     }
+
+    @Test
+    void aChainOfTickersIsReadAndOtherNamesGetShortAdvice() throws IOException {
+        String chain = "instrument_name,underlying_price,best_bid_price,best_ask_price,timestamp\n"
+                + "BTC-27MAR26-90000-C,100000,0.14,0.15,1767254400000\n";
+        assertThat(read(chain).getFirst().quotes()).containsExactly(new ChainQuote(OptionType.CALL, 0.9, 0.14, 0.15));
+        assertThatThrownBy(() -> read(chain.replace("best_bid_price,best_ask_price", "buy,sell")))
+                .hasMessageContainingAll("bid_price", "ask_price")
+                .hasMessageNotContaining("maturity");
+    }
 }

@@ -2,6 +2,7 @@ package org.calx.index.forecast;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.calx.index.input.InputException;
 import org.calx.index.times.RowTimes;
@@ -34,6 +35,11 @@ record SeriesColumns(
     private static final List<String> NAMES = List.of(
             "index", "market", "settlement point", "settlement point name", "pnode_name", "zone", "area", "country");
     private static final List<String> TIMES = List.of("date", "timestamp_local", "start_utc", "month");
+    private static final Pattern TIME_NAME =
+            Pattern.compile("(date|timestamp|datum).*|time|hour|day|month|ds|start(utc|time|date)?|.*(日期|时间)|交易日");
+
+    /** A spreadsheet's count of days, from 1998 to 2050. */
+    private static final Pattern SERIAL = Pattern.compile("(3[6-9]|4[0-9]|5[0-4])[0-9]{3}(\\.[0-9]+)?");
 
     /**
      * Finds the columns by the header and the first row.
@@ -49,7 +55,7 @@ record SeriesColumns(
                 : IntStream.range(0, first.length)
                         .filter(at -> !isNumber(first[at]) && TimeForm.isTime(first[at]))
                         .findFirst()
-                        .orElse(-1);
+                        .orElseGet(() -> serialColumn(header, first));
         int name = place(columns, NAMES);
         List<Integer> known =
                 factors.stream().map(factor -> needed(file, columns, factor)).toList();
@@ -69,7 +75,16 @@ record SeriesColumns(
 
     /** Whether a column has a name of times. */
     static boolean isTimeNamed(List<String> header) {
-        return place(new Columns(header), TIMES) >= 0;
+        return header.stream().map(Columns::key).anyMatch(TIME_NAME.asMatchPredicate());
+    }
+
+    /** The column that has a name of times and begins with a spreadsheet's date serial, or -1. */
+    static int serialColumn(List<String> header, String[] first) {
+        return IntStream.range(0, first.length)
+                .filter(at -> isTimeNamed(List.of(header.get(at)))
+                        && SERIAL.matcher(first[at]).matches())
+                .findFirst()
+                .orElse(-1);
     }
 
     private static boolean isNumber(String cell) {

@@ -121,6 +121,9 @@ public final class SeriesFile {
             if (times == null && SeriesColumns.isTimeNamed(table.header())) {
                 notices.accept(
                         file + ": its dates are none such as 2026-07-14; each row counts as one step after the last");
+            } else if (times != null && columns.time() == SeriesColumns.serialColumn(table.header(), first)) {
+                notices.accept(file + ": its times are read as a spreadsheet's date serials, from "
+                        + times.read(first).day());
             }
             if (!columns.warning().isEmpty()) {
                 notices.accept(file + ": " + columns.warning());

@@ -1,6 +1,8 @@
 package org.calx.index.times;
 
+import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashMap;
@@ -40,6 +42,8 @@ public final class RowTimes {
     private static final Pattern DAY_OR_MONTH_FIRST = Pattern.compile("[0-9]{1,2}[/-].*");
     private static final Pattern MIDNIGHT =
             Pattern.compile("[^:]*[ T](0?0:00(:00(\\.0+)?)?(Z| ?[+-][0-9:]+)?|12:00(:00)? ?AM)");
+    private static final Pattern SERIAL = Pattern.compile("[2-6][0-9]{4}(\\.[0-9]+)?");
+    private static final LocalDateTime SERIAL_ZERO = LocalDateTime.parse("1899-12-30T00:00");
     private static final int DATE_LENGTH = "31/12/2025".length();
     private static final int NONE = -1;
     private static final int QUARTERS = 4;
@@ -128,7 +132,7 @@ public final class RowTimes {
             Map<LocalDate, Set<PeriodLabel>> byDay = new HashMap<>();
             byCell.forEach((cell, labels) -> {
                 try {
-                    byDay.computeIfAbsent(form.read(cell).day(), _ -> new HashSet<>())
+                    byDay.computeIfAbsent(parse(cell).day(), _ -> new HashSet<>())
                             .addAll(labels);
                 } catch (IllegalArgumentException _) {
                     // Likewise.
@@ -206,7 +210,7 @@ public final class RowTimes {
      * @throws IllegalArgumentException if the row has no time
      */
     public TableTime read(String[] cells) {
-        TableTime read = form.read(cells[time]);
+        TableTime read = parse(cells[time]);
         if (periods != null) {
             read = periods.time(read.day(), label(cells));
         }
@@ -220,6 +224,17 @@ public final class RowTimes {
             offset = offsets.size() > 1 ? offsets.get(isRepeated ? 1 : 0) : offset;
         }
         return new TableTime(read.start(), read.end(), offset, read.precision());
+    }
+
+    /** Spreadsheets cut a serial's decimals, so it is rounded to the minute. */
+    private TableTime parse(String cell) {
+        if (!SERIAL.matcher(cell).matches()) {
+            return form.read(cell);
+        }
+        LocalDateTime start = SERIAL_ZERO.plusMinutes(
+                Math.round(Double.parseDouble(cell) * Duration.ofDays(1).toMinutes()));
+        return new TableTime(
+                start, null, null, cell.contains(".") ? TableTime.Precision.TIME : TableTime.Precision.DAY);
     }
 
     private boolean isRepeated(String[] cells) {

@@ -55,11 +55,11 @@ class SeriesFileTest {
         assertThat(series.notes()).singleElement().asString().contains("missing in 1 place before 2026-01-04");
     }
 
-    /** Days as a spreadsheet counts them, and a number that could be a thousand times as much. */
+    /** Days that are only numbered, and a number that could be a thousand times as much. */
     @Test
     void whatIsNotUnderstoodIsTold() throws IOException {
         List<String> notices = new ArrayList<>();
-        Path counted = Files.writeString(folder.resolve("counted.csv"), "date,price\n46083,1\n46084,2\n46085,4\n");
+        Path counted = Files.writeString(folder.resolve("counted.csv"), "date,price\n83,1\n84,2\n85,4\n");
         SeriesFile.read(counted, null, List.of(), BERLIN, 1, notices::add);
         assertThat(notices).singleElement().asString().contains("its dates are none such as 2026-07-14");
         assertThatThrownBy(() -> read("date;price\n2026-01-01;2.540\n", 1))
@@ -173,5 +173,18 @@ class SeriesFileTest {
         for (int step = 0; step < 12; step++) {
             assertThat(conditional[step]).isEqualTo(exact[step], within(1e-6));
         }
+    }
+
+    /** A spreadsheet's day 45658 is 1 January 2025. */
+    @Test
+    void dateSerialsKeepTheirTimes() throws IOException {
+        assertThat(read("date,price\n45658,1\n45659,2\n45660,4\n45661,8\n", 1)
+                        .steps()
+                        .time(1))
+                .isEqualTo("2025-01-05");
+        assertThat(read("timestamp,gpus\n45658,1\n45658.04167,2\n45658.08333,4\n", 1)
+                        .steps()
+                        .time(1))
+                .isEqualTo("2025-01-01T03:00");
     }
 }

@@ -111,7 +111,7 @@ final class BillDays {
                     row.format == BillFormat.GOOGLE && last.isAfter(monthEnd) && last.isBefore(monthEnd.plusWeeks(1));
             return new Span(first, last.isBefore(first) ? first : isCut ? monthEnd : last);
         }
-        if (isMonthly) {
+        if (isMonthly || period.start.length() == ISO_MONTH) {
             return new Span(first.withDayOfMonth(1), monthEnd);
         }
         if (isWeekly) {

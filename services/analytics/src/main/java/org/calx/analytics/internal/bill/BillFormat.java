@@ -67,12 +67,12 @@ enum BillFormat {
         OWNER SubscriptionId SubscriptionGuid ReservationId BenefitId AdditionalInfo Tags
         RESOURCE ResourceId InstanceId"""),
     GOOGLE("""
-        START usage_start_time usage_start_date
+        START usage_start_time usage_start_date date month
         END usage_end_time usage_end_date
         TEXT sku.description
         QUANTITY usage.amount_in_pricing_units usage.amount
         UNIT usage.pricing_unit usage.unit
-        COST UnroundedCost cost
+        COST UnroundedSubtotal UnroundedCost cost
         CURRENCY currency
         KIND cost_type
         INVOICED invoice.month

@@ -50,7 +50,7 @@ public final class BillReader {
     private BillReader(Path file, UserTable table) {
         this.file = file;
         this.table = table;
-        row = new BillRow(table);
+        row = new BillRow(table, file.getFileName().toString());
         currencies = new BillCurrency(table, row.places(Role.COST)[0]);
         days = new BillDays(table, row);
         sums = new BillSums(days, currencies);
@@ -137,8 +137,8 @@ public final class BillReader {
 
     private CloudBill read() throws IOException {
         for (String[] cells = table.next(); cells != null; cells = table.next()) {
-            int startPlace = row.places(Role.START)[0];
-            if (cells[startPlace].equals(table.writtenHeader().get(startPlace))) {
+            int textPlace = row.places(Role.TEXT)[0];
+            if (cells[textPlace].equals(table.writtenHeader().get(textPlace))) {
                 // Files that were joined repeat their header.
                 continue;
             }

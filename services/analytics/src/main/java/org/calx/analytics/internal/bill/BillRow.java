@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,13 @@ final class BillRow {
 
     private static final Pattern FIXED_UNTIL = Pattern.compile("; price fixed until (\\d{4}-\\d\\d-\\d\\d)");
 
+    /** The column that marks a download from Google's Reports. */
+    private static final String REPORT_COST = "Unrounded subtotal";
+
+    /** Days of one month, as the name of such a download has them. */
+    private static final Pattern REPORT_PERIOD =
+            Pattern.compile("(?<first>(?<month>\\d{4}-\\d\\d)-\\d\\d)\\D+(?<last>\\k<month>-\\d\\d)");
+
     /** How a charge counts. */
     enum Kind {
         /** Hours and their cost. */
@@ -63,12 +71,24 @@ final class BillRow {
 
     private final Map<String, Optional<UsageUnit>> units = new HashMap<>();
     private final Map<String, String> chargeTypes = new HashMap<>();
+    private final Map<Role, String> fromFileName = new EnumMap<>(Role.class);
     private String[] cells;
     private boolean hasDecimals;
 
-    BillRow(UserTable table) {
+    BillRow(UserTable table, String fileName) {
         this.table = table;
-        format = BillFormat.of(table.header());
+        List<String> header = new ArrayList<>(table.header());
+        if (header.stream().anyMatch(name -> name.regionMatches(true, 0, REPORT_COST, 0, REPORT_COST.length()))
+                && BillFormat.GOOGLE.places(Role.START, header).length == 0) {
+            Matcher period = REPORT_PERIOD.matcher(fileName);
+            if (!period.find() || BillFormat.GOOGLE.places(Role.TEXT, header).length == 0) {
+                throw new IllegalArgumentException(
+                        "is a report of Google without dates or SKUs; group it by Date > SKU, and download it again");
+            }
+            fromFileName.putAll(Map.of(Role.START, period.group("first"), Role.END, period.group("last")));
+            header.add("date");
+        }
+        format = BillFormat.of(header);
         for (Role role : Role.values()) {
             places.put(role, format.places(role, table.header()));
         }
@@ -93,7 +113,7 @@ final class BillRow {
     /** The first cell of a role that has a value; empty if none has. */
     String text(Role role) {
         int place = place(role);
-        return place < 0 ? "" : cells[place];
+        return place < 0 ? fromFileName.getOrDefault(role, "") : cells[place];
     }
 
     private int place(Role role) {
@@ -231,7 +251,9 @@ final class BillRow {
 
     /** Whether it has credits without their type. */
     boolean hasUntypedCredits() {
-        return !text(Role.CREDITS).contains("\"type\"") && credits().signum() != 0;
+        boolean isAfterCredits = table.header().get(places(Role.COST)[0]).startsWith(REPORT_COST);
+        return isAfterCredits
+                || !text(Role.CREDITS).contains("\"type\"") && credits().signum() != 0;
     }
 
     /** Whether Google has credited it for a commitment. */

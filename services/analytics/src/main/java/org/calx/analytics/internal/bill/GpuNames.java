@@ -1,6 +1,7 @@
 package org.calx.analytics.internal.bill;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +17,11 @@ final class GpuNames {
     private static final Pattern AWS =
             Pattern.compile("(?<![a-z0-9])(?:p|gr?)\\d[a-z0-9-]{0,12}\\.(?:\\d*x?large|metal)");
     private static final Pattern AZURE = Pattern.compile(
-            "(?<![a-z0-9])n(?:cc?|[dv])\\d+[a-z]{0,6}?(?:(?:[ _]?ndr)?(?:[ _]?(?:[ahtv]\\d{1,3}|mi\\d+x|gb\\d+))?[ _]?v\\d|$)");
+            "(?<![a-z0-9])n(?:cc?|[dv])\\d+[a-z]{0,6}?(?:(?:[ _]?(?:ndr|no?ib|flex))?(?:[ _]?(?:[ahtv]\\d{1,3}|mi\\d+x|gb\\d+))?[ _]?v\\d|$)");
+
+    /** The family with its cores, letters for features such as the network, and the GPU with the version. */
+    private static final Pattern AZURE_SIZE = Pattern.compile("(n[a-z]+\\d+)[a-z]*?((?:mi|gb|[ahtv])\\d+x?v\\d)");
+
     private static final Pattern ORACLE = Pattern.compile("gpu (?:standard )?- (?:e3|v2|x7)\\b");
 
     /** Without such a word, A10 or P40 is rather a machine or a disk. */
@@ -98,7 +103,7 @@ final class GpuNames {
         if (instance.find()
                 || instance.usePattern(AZURE).reset().find()
                 || instance.usePattern(ORACLE).reset().find()) {
-            GpuInstance known = INSTANCES.get(key(instance.group()));
+            GpuInstance known = instance(key(instance.group()));
             return known == null
                     ? unknown(instance.group())
                     : new Named(known.model(), known.gpus(), known.sharedBy(), item(text, Item.INSTANCE));
@@ -123,6 +128,19 @@ final class GpuNames {
                 SMALL_A100.matcher(text).find() ? "A100SXM40" : model.get(),
                 gpus,
                 item(text, text.contains("nvidia") && gpus == 1 ? Item.GPU : Item.INSTANCE));
+    }
+
+    /** An unlisted variant of an Azure size has the GPUs of the listed ones, if those agree. Null if it is unknown. */
+    private static GpuInstance instance(String key) {
+        Matcher size = AZURE_SIZE.matcher(key);
+        if (INSTANCES.containsKey(key) || !size.matches()) {
+            return INSTANCES.get(key);
+        }
+        List<GpuInstance> alike = INSTANCES.keySet().stream()
+                .filter(other -> other.matches(size.group(1) + "[a-z]*" + size.group(2)))
+                .map(INSTANCES::get)
+                .toList();
+        return alike.stream().map(GpuInstance::model).distinct().count() == 1 ? alike.getFirst() : null;
     }
 
     private static Named unknown(String what) {

@@ -196,4 +196,35 @@ class BillSpecificationTest {
                         "2026-10-01 2026-10-02 [H100 USD 2026-10 16 110]",
                         "2026-10-20 2026-10-20 [H100 USD 2026-10 8 55]");
     }
+
+    @Test
+    void googlesReportsCountAfterSavingsWithDatesFromAColumnOrTheFilesName(@TempDir Path downloads) throws IOException {
+        String report = """
+            %sService description,SKU description,Usage amount,Usage unit,Cost ($),Other savings ($),Unrounded subtotal ($),Subtotal ($),Percent change
+            %sCompute Engine,Nvidia L4 GPU running in Americas,"1,488",hour,800.00,-56.00,744.000000,744.00,New
+            %3$s,,,,,Subtotal,744.000000,744.00
+            %3$s,,,,,Tax,0.000000,0.00
+            %3$s,,,,,Filtered total,744.000000,744.00
+            """;
+        Path named = Files.writeString(
+                downloads.resolve("Reports, 2026-10-01 - 2026-10-31.csv"), report.formatted("", "", ""));
+        Path monthly = Files.writeString(downloads.resolve("month.csv"), report.formatted("Month,", "2026-10,", ","));
+        Path daily = Files.writeString(downloads.resolve("day.csv"), report.formatted("Date,", "2026-10-31,", ","));
+        for (Path file : List.of(named, monthly, daily)) {
+            CloudBill bill = BillReader.read(file);
+            assertThat(BillTest.rows(bill)).containsExactly("L4 USD 2026-10 1488 744");
+            assertThat(bill.lastDay()).isEqualTo("2026-10-31");
+        }
+        Path renamed = Files.copy(named, downloads.resolve("report.csv"));
+        assertThatThrownBy(() -> BillReader.read(renamed)).hasMessageContaining("Date > SKU");
+    }
+
+    @Test
+    void variantsOfAnAzureSizeHaveItsGpusUnlessThoseDiffer() {
+        GpuNames names = new GpuNames();
+        assertThat(List.of("ND96isnIBH100v5", "Standard_ND96is_noIB_H100_v5", "ND96is flex H100 v5 Spot"))
+                .map(names::of)
+                .containsOnly(new GpuNames.Named("H100", 8, GpuNames.Item.INSTANCE));
+        assertThat(names.of("ND96asf A100 v4").gpus()).isZero();
+    }
 }

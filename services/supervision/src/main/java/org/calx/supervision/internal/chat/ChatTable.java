@@ -24,6 +24,10 @@ final class ChatTable {
     private static final List<String> CONVERSATION =
             List.of("conversation", "chat", "channel", "会话", "会话名称", "群名称", "群聊名称", "聊天对象");
 
+    /** Exporters' own names for the conversation, which an officer may override. */
+    private static final List<String> ROOM =
+            List.of("roomname", "room", "roomid", "chatroom", "chatname", "groupname", "channelname", "strtalker");
+
     private static final List<String> IS_OWN =
             List.of("issender", "issend", "isself", "isfromme", "fromme", "是否发送", "是否自己发送");
     private static final List<String> OTHER_SIDE = List.of("strtalker", "talker", "remark", "备注", "talkerid");
@@ -41,6 +45,8 @@ final class ChatTable {
         int chat = place(table, CONVERSATION);
         if (chat >= 0) {
             source.rejectGivenConversation();
+        } else if (source.options.conversation().isEmpty()) {
+            chat = place(table, ROOM);
         }
         Named given = chat < 0 ? source.givenConversation("table", Optional.empty()) : null;
         List<Row> rows = new ArrayList<>();
@@ -62,6 +68,9 @@ final class ChatTable {
             Row row = rows.get(at);
             String[] cells = row.cells();
             String name = cell(row, speaker).isEmpty() ? unnamed(table, row, own, nickname) : cells[speaker];
+            if (chat >= 0 && cells[chat].isBlank() && chat == place(table, ROOM)) {
+                throw row.fault("does not name its conversation; give the conversation a name");
+            }
             Named conversation = chat < 0 ? given : source.byName("table", cells[chat]);
             Named sender = source.byName(conversation.key(), name);
             boolean hasNickname = !cell(row, nickname).isEmpty() && !cells[nickname].equals(name);

@@ -295,4 +295,13 @@ class ChatFileTest {
                 .containsExactly("2026-07-14T13:00:00Z|Owner of the export|buy", "2026-07-14T13:00:05Z|Contact 4|no");
         assertRejected(header + "4,1,1784034000\n", BERLIN, "has 3 columns");
     }
+
+    @Test
+    void weChatsRoomIsTheConversationUnlessOneIsGiven() {
+        String export = "is_sender,talker,room_name,msg,CreateTime\n0,wang,desk,buy,1784034000\n";
+        assertThat(read(export, options(null, null, null, null, null)))
+                .containsExactly("2026-07-14T13:00:00Z|Contact wang|buy")
+                .isEqualTo(read(export, BERLIN));
+        assertRejected(export.replace("desk", ""), options(null, null, null, null, null), "does not name");
+    }
 }
