@@ -12,6 +12,9 @@
     <dependency><groupId>org.calx</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>pricing</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>risk-models</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>identity</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>supervision</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver</artifactId></dependency>
     <dependency><groupId>io.helidon.webserver</groupId><artifactId>helidon-webserver-websocket</artifactId></dependency>

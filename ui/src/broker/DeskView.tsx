@@ -3,6 +3,7 @@ import { Empty } from '../screens/shared/Empty';
 import { pathOf, usePolled, type BrokerClient, type Desk, type Detail, type Order } from './api';
 import css from './broker.module.css';
 import { BookPanel, CreditPanel, PositionsPanel, RoutesPanel } from './DeskPanels';
+import { OfficePanel } from './OfficePanel';
 import { OrderPanels, OrdersPanel } from './OrderPanels';
 import type { Texts } from './texts';
 import { Ticket } from './Ticket';
@@ -40,6 +41,7 @@ export function DeskView({ broker, texts }: { broker: BrokerClient; texts: Texts
           <div>
             <OrdersPanel {...{ broker, texts, shown }} orders={desk.orders} onChoose={setChosen} />
             {desk.routes.length > 0 && <RoutesPanel texts={texts} desk={desk} instrument={book.instrument} />}
+            {desk.routes.length > 0 && <OfficePanel {...{ broker, texts }} user={desk.user} />}
             <CreditPanel texts={texts} accounts={desk.accounts} />
             <PositionsPanel texts={texts} desk={desk} />
           </div>

@@ -3,7 +3,9 @@ import { fireEvent, render, screen, waitFor, within } from '@testing-library/rea
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { Desk, Detail, Order } from '../../src/broker/api';
 import { BrokerPage } from '../../src/broker/BrokerPage';
+import { OfficePanel } from '../../src/broker/OfficePanel';
 import { STRATEGY_TEXTS } from '../../src/broker/strategyTexts';
+import { TEXTS } from '../../src/broker/texts';
 import { relayedClient } from '../../src/sections/broker/relayedClient';
 import { settings } from '../../src/services/settings/settings';
 
@@ -209,3 +211,20 @@ it('an order whose answer is lost is unknown, keeps its id, and is found by itse
   isReachable = true;
   await waitFor(() => expect(screen.queryByText(/Result unknown/)).toBeNull(), { timeout: 60_000 });
 }, 90_000);
+
+it("staff see unproved money, and can approve only another person's proposal", async () => {
+  const proposal = { request: 'POST clients', fields: '{"client":"cy"}' };
+  const office = {
+    role: 'operator',
+    proofs: [{ currency: 'USD', status: 'differs', bank: 0, books: 900_000_000 }],
+    proposals: ['carol', 'dave'].map((proposer, proposal_id) => ({ ...proposal, proposer, proposal_id })),
+  };
+  const call = vi
+    .fn()
+    .mockImplementation((method) => Promise.resolve(method === 'GET' ? office : { name: 'cy', secret: 'abc' }));
+  render(<OfficePanel broker={{ call, pollMs: 0 }} texts={TEXTS.en} user="carol" />);
+  await screen.findByText(/The bank differs from the books.*900,000,000.00/);
+  fireEvent.click(screen.getByRole('button', { name: 'Approve' }));
+  expect(call).toHaveBeenCalledWith('POST', 'approvals?proposal_id=1');
+  await screen.findByText('Secret (cy): abc');
+});

@@ -104,13 +104,13 @@ export const PARTS: Part[] = [
       en: {
         title: 'Broker',
         about:
-          "The broker splits its clients' orders over several venues to get the best price. It also keeps their accounts and limits.",
+          "The broker splits its clients' orders over several venues to get the best price. Two people approve each payment, and the bank confirms it.",
         figure: 'lots routed',
         open: "Open the broker's desk",
       },
       zh: {
         title: '经纪商',
-        about: '经纪商把客户的委托拆分到多个交易所，以取得最优价格。它也管理客户的账户和限额。',
+        about: '经纪商把客户的委托拆分到多个交易所，以取得最优价格。每笔出入金须经两人批准，并由银行确认。',
         figure: '手已成交',
         open: '打开经纪台',
       },

@@ -23,7 +23,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Calls a running broker as its operator, with the address and secret in its configuration. */
+/** Calls a running broker as the person in {@code CALX_BROKER_KEY}, or else as the operator of its configuration. */
 final class BrokerApi {
     static final String CONFIG = "broker.conf";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -37,6 +37,12 @@ final class BrokerApi {
             defaultValue = "broker",
             description = "The broker's folder, or its configuration file (default: broker).")
     private Path path;
+
+    @Option(
+            names = "--url",
+            paramLabel = "URL",
+            description = "The broker's address, in place of --dir. Sign in with CALX_BROKER_KEY=NAME:SECRET.")
+    private URI address;
 
     static Path configFile(Path path) {
         return Files.isDirectory(path) ? path.resolve(CONFIG) : path;
@@ -55,7 +61,11 @@ final class BrokerApi {
         return parse(send("GET", method, Map.of()));
     }
 
-    JsonNode post(String method, Map<String, String> fields) {
+    String currency() {
+        return get("office").path("currency").asString();
+    }
+
+    JsonNode post(String method, Map<String, ?> fields) {
         return parse(send("POST", method, fields));
     }
 
@@ -63,24 +73,41 @@ final class BrokerApi {
         return JSON.readTree(text);
     }
 
+    private String url() {
+        if (address == null) {
+            HttpSettings http = HttpSettings.read(config());
+            return http.scheme() + "://" + http.address().host() + ":"
+                    + http.address().port();
+        } else if (address.getHost() == null || !address.toString().matches("https?://.*")) {
+            throw new UserError(ExitCode.USAGE, "--url must be like https://broker.example");
+        }
+        return address.toString().replaceFirst("/$", "");
+    }
+
+    private String key() {
+        String own = System.getenv("CALX_BROKER_KEY");
+        if (own == null && address == null) {
+            return BrokerConfig.OPERATOR + ":" + config().text("operator-secret");
+        } else if (own == null || !own.matches("[\\w.-]+:\\p{Print}+")) {
+            throw new UserError(ExitCode.USAGE, "set CALX_BROKER_KEY to your NAME:SECRET");
+        }
+        return own;
+    }
+
     /** @return the answer's text */
-    String send(String verb, String method, Map<String, String> fields) {
-        ConfigFile config = config();
-        HttpSettings http = HttpSettings.read(config);
-        String url = http.scheme() + "://" + http.address().host() + ":"
-                + http.address().port();
+    String send(String verb, String method, Map<String, ?> fields) {
+        String url = url();
         HttpResponse<String> response = exchange(
                 "the broker",
                 HttpRequest.newBuilder(URI.create(url + "/api/" + method))
-                        .header(
-                                "Authorization",
-                                "Bearer " + BrokerConfig.OPERATOR + ":" + config.text("operator-secret"))
+                        .header("Authorization", "Bearer " + key())
                         .method(
                                 verb,
                                 fields.isEmpty()
                                         ? HttpRequest.BodyPublishers.noBody()
                                         : HttpRequest.BodyPublishers.ofString(JSON.writeValueAsString(fields))));
-        if (response.statusCode() != HttpURLConnection.HTTP_OK) {
+        if (response.statusCode() != HttpURLConnection.HTTP_OK
+                && response.statusCode() != HttpURLConnection.HTTP_ACCEPTED) {
             throw new UserError(
                     response.statusCode() == HttpURLConnection.HTTP_BAD_REQUEST ? ExitCode.USAGE : ExitCode.FAILED,
                     error(url, response));

@@ -13,6 +13,10 @@ import picocli.CommandLine.Command;
             OfficeCommands.Staff.class,
             OfficeCommands.Statement.class,
             OfficeCommands.Status.class,
+            ControlCommands.Approve.class,
+            ControlCommands.Reject.class,
+            ControlCommands.Reconcile.class,
+            ControlCommands.PrintAudit.class,
             BrokerCommands.Strategies.class,
             BrokerCommands.ReplayJournal.class,
             ConvertCommand.class

@@ -210,6 +210,8 @@ final class InitBrokerCommand implements Runnable {
         protocols.fix.address = "127.0.0.1:%d"
         # If your account at a venue lacks the funds for a client's close, the house takes the lots.
         policy.house-fills-exits = true
+        # Once you have staff, money and limits need two people. Run calx broker reconcile each day.
+        office { two-approvals = true, bank-statements = true }
         """.formatted(Secrets.randomHex(SECRET_BYTES), currency, httpPort, fixPort));
         for (Venue venue : all) {
             text.append("venues.%s {%n  type = calx, follow = true, url = %s%n  key = %s, secret = %s%n"

@@ -11,6 +11,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.broker.http.Json;
+import org.calx.broker.setup.Setup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +29,16 @@ final class OfficeCommands {
         return exact.setScale(Math.max(2, exact.scale())).toPlainString();
     }
 
-    private static void printSaved(String kind, JsonNode saved, boolean json) {
+    static void failOn(List<String> problems) {
+        if (!problems.isEmpty()) {
+            throw new UserError(ExitCode.FAILED, String.join("; ", problems));
+        }
+    }
+
+    static void printSaved(String kind, JsonNode saved, boolean json) {
+        if (ControlCommands.printIfWaiting(saved, json)) {
+            return;
+        }
         String secret =
                 saved.hasNonNull("secret") ? ", secret " + saved.get("secret").asString() : "";
         System.out.println(
@@ -81,8 +92,14 @@ final class OfficeCommands {
             if (reference != null && deposit == null) {
                 throw new UserError(ExitCode.USAGE, "--reference needs --deposit");
             }
+            boolean isHouse = Setup.HOUSE.equals(name);
+            boolean isNew = !isHouse
+                    && api.get("clients")
+                            .valueStream()
+                            .noneMatch(
+                                    client -> name.equals(client.path("client").asString()));
             if (deposit != null) {
-                checkPayment();
+                checkPayment(isNew);
             }
             Map<String, String> fields = new TreeMap<>();
             terms.forEach((key, value) -> fields.put(key.replace('-', '_'), value));
@@ -95,31 +112,41 @@ final class OfficeCommands {
             if (login != null) {
                 fields.put("login", login);
             }
-            printSaved("client", api.post("clients", fields), json);
+            // A payment alone needs one approval, and none for unchanged terms.
+            boolean onlyPays = deposit != null
+                    && !isNew
+                    && fields.size() == 1
+                    && (isHouse || api.get("office").path("two_approvals").asBoolean());
+            if (!onlyPays) {
+                printSaved("client", api.post("clients", fields), json);
+            }
             if (deposit != null) {
-                api.post(
-                        "payments",
-                        Map.of(
-                                "client",
-                                name,
-                                "currency",
-                                api.config().text("currency", "USD"),
-                                "amount",
-                                deposit.toPlainString(),
-                                "reference",
-                                Objects.toString(reference, "first deposit")));
-                if (!json) {
-                    System.out.println(
-                            "cash " + amount(api.get("account?client=" + name).path("cash")));
-                }
+                pay(onlyPays);
+            }
+        }
+
+        private void pay(boolean isOnlyAnswer) {
+            JsonNode answer = api.post(
+                    "payments",
+                    Map.of(
+                            "client",
+                            name,
+                            "currency",
+                            api.currency(),
+                            "amount",
+                            deposit.toPlainString(),
+                            "reference",
+                            Objects.toString(reference, "first deposit")));
+            if (json && isOnlyAnswer) {
+                System.out.println(answer.isObject() ? answer.toString() : Json.write(Map.of("name", name)));
+            } else if (!json && !ControlCommands.printIfWaiting(answer, false)) {
+                System.out.println(
+                        "cash " + amount(api.get("account?client=" + name).path("cash")));
             }
         }
 
         /** A second payment without a reference would pass for a repeat of the first, and a mistyped name would open an account. */
-        private void checkPayment() {
-            boolean isNew = api.get("clients")
-                    .valueStream()
-                    .noneMatch(client -> name.equals(client.path("client").asString()));
+        private void checkPayment(boolean isNew) {
             if (isNew && deposit.signum() <= 0) {
                 throw new UserError(ExitCode.NOT_FOUND, "there is no client " + name + " to pay out to");
             }
@@ -131,7 +158,7 @@ final class OfficeCommands {
 
     @Command(
             name = "staff",
-            description = "Give a member of staff an operator's login, or a new secret. It is printed once.")
+            description = "Give a member of staff a login, a role or a new secret. A secret is printed once.")
     static final class Staff implements Runnable {
         @Mixin
         private BrokerApi api;
@@ -142,12 +169,21 @@ final class OfficeCommands {
         @Option(names = "--remove", description = "End the login.")
         private boolean remove;
 
+        @Option(
+                names = "--role",
+                paramLabel = "ROLE",
+                description = "operator (a new person's default), compliance (reads and freezes) or regulator (reads).")
+        private String role;
+
         @Option(names = "--json", description = "Print JSON.")
         private boolean json;
 
         @Override
         public void run() {
-            JsonNode saved = api.post("staff", Map.of("name", name, "login", remove ? "none" : "new"));
+            Map<String, String> fields = role == null || remove
+                    ? Map.of("name", name, "login", remove ? "none" : "new")
+                    : Map.of("name", name, "role", role);
+            JsonNode saved = api.post("staff", fields);
             if (remove && !json) {
                 System.out.println("staff " + name + " removed");
             } else {
@@ -187,8 +223,8 @@ final class OfficeCommands {
 
     @Command(
             name = "status",
-            description =
-                    "Compare the broker's books with its venues', and show client money, headroom and calls. Fails on a break, a venue that is down, a shortfall or an unpaid default fund.")
+            description = "Show venues, client money, calls and proposals. Fails on a break, a venue that is down,"
+                    + " money that is short or unproved, an unpaid default fund or a damaged audit log.")
     static final class Status implements Runnable {
         @Mixin
         private BrokerApi api;
@@ -236,8 +272,25 @@ final class OfficeCommands {
                             call.path("client").asString(),
                             amount(call.path("amount")),
                             call.path("date").asString()));
-            if (!problems.isEmpty()) {
-                throw new UserError(ExitCode.FAILED, String.join("; ", problems));
+            printOffice(problems);
+            failOn(problems);
+        }
+
+        private void printOffice(List<String> problems) {
+            JsonNode office = api.get("office");
+            office.path("proofs")
+                    .forEach(proof -> ControlCommands.printProof(proof).ifPresent(problems::add));
+            if (office.path("proofs").isEmpty()) {
+                System.out.println("note: no bank confirms these figures; set office.bank-statements = true");
+            }
+            if (!office.path("two_approvals").asBoolean()) {
+                System.out.println(
+                        "note: one person can change money and limits, until there are staff and office.two-approvals is set");
+            }
+            office.path("proposals").forEach(proposal -> ControlCommands.printIfWaiting(proposal, false));
+            for (JsonNode damage : api.get("audit-damage")) {
+                problems.add("the audit log is damaged from entry " + damage.get("first_entry") + ": "
+                        + damage.path("reason").asString());
             }
         }
 

@@ -23,6 +23,7 @@ import org.calx.broker.sim.SimulatedVenue;
 import org.calx.lab.demo.DemoParticipant;
 import org.calx.lab.demo.KeyFile;
 import org.calx.lab.internal.broker.BrokerRelay;
+import org.calx.lab.internal.broker.DemoClerk;
 import org.calx.lab.internal.broker.SecondVenue;
 import org.calx.lab.internal.broker.SplitOrder;
 import org.calx.lab.internal.tour.Tour;
@@ -38,10 +39,16 @@ public final class BrokerDemo implements DemoService {
     private static final List<String> CLIENTS = List.of("ai-lab", "gpu-cloud");
     private static final long FUNDS_MICROS = 1_000_000 * Amounts.MILLION;
     private static final Duration FOLLOW_INTERVAL = Duration.ofMillis(500);
+    private static final long CLIENT_DEPOSIT = 100_000;
+
+    /** The clerk returns before a proposal expires. */
+    private static final long CLERK_ROUNDS = Duration.ofMinutes(30).dividedBy(FOLLOW_INTERVAL);
+
     private static final String CONFIG = """
             data = data
             http = "127.0.0.1:0"
             operator-secret = "%s"
+            office { two-approvals = true, bank-statements = true }
             # The exchange shares this machine, which may be slow.
             policy { timeout = 10s, lost-after = 30s, stale-after = 15s }
             instruments.H100-PERPETUAL { units-per-lot = 1, tick = 0.001, margin = 0.50, volume-curve = [1], hedge-limit = 0 }
@@ -138,7 +145,8 @@ public final class BrokerDemo implements DemoService {
     /** The broker books each reference once, so a resumed demo pays nothing twice. */
     private static void fund(RunningBroker broker, BrokerConfig config) {
         broker.request(new Input.Pay(Setup.HOUSE, "USD", 2 * FUNDS_MICROS, "capital"));
-        CLIENTS.forEach(client -> broker.request(new Input.Pay(client, "USD", FUNDS_MICROS / 10, "opening deposit")));
+        CLIENTS.forEach(client ->
+                broker.request(new Input.Pay(client, "USD", CLIENT_DEPOSIT * Amounts.MILLION, "opening deposit")));
         config.ports().keySet().forEach(venue -> broker.request(new Input.Transfer(venue, FUNDS_MICROS, "funding")));
     }
 
@@ -160,8 +168,11 @@ public final class BrokerDemo implements DemoService {
         boolean isSent = false;
         try (CalxClient exchange =
                 new CalxClient(context.url(), ACCOUNT, context.secrets().get(ACCOUNT))) {
-            while (true) {
+            for (long round = 0; ; round++) {
                 try {
+                    if (round % CLERK_ROUNDS == 0) {
+                        DemoClerk.work(relay, CLIENTS.getFirst(), CLIENTS.size() * CLIENT_DEPOSIT);
+                    }
                     boolean isOpen = second.follow(exchange);
                     isSent = isSent || isOpen && firstOrder.trySend().isPresent();
                 } catch (CalxException | CompletionException | IllegalStateException _) {

@@ -55,6 +55,10 @@ public final class BrokerRelay implements AutoCloseable {
         return send(call.method(), call.path(), call.body().orElse(Map.of()));
     }
 
+    BrokerRelay as(String otherKey) {
+        return new BrokerRelay(url, otherKey);
+    }
+
     JsonNode get(String path) {
         return result(send("GET", path, Map.of()));
     }
@@ -82,7 +86,7 @@ public final class BrokerRelay implements AutoCloseable {
 
     private static JsonNode result(CompletableFuture<BrokerAnswer> call) {
         BrokerAnswer answer = call.join();
-        if (answer.status() != HttpURLConnection.HTTP_OK) {
+        if (answer.status() >= HttpURLConnection.HTTP_BAD_REQUEST) {
             throw new IllegalStateException(answer.body().at("/error/message").asString("the broker has failed"));
         }
         return answer.body();

@@ -54,7 +54,7 @@ public record Published(
                 ? Store.postgresql(place, SupervisionProvider.NAME)
                 : Store.sqlite(Path.of(place));
         try {
-            store.transact(Published::read);
+            store.transact(Published::verifierKey);
             coldFolder(store, place).ifPresent(folder -> store.useColdFiles(ColdFiles.in(folder)));
             return store;
         } catch (StoreException | NoSuchElementException e) {
@@ -91,7 +91,9 @@ public record Published(
 
     /** As the service last stored them. */
     public static Published read(Transaction transaction) {
-        return ApiJson.MAPPER.readValue(setting(transaction, "published").orElseThrow(), Published.class);
+        String json = setting(transaction, "published")
+                .orElseThrow(() -> new UserError(ExitCode.USAGE, "the store has an audit log, but is not a venue's"));
+        return ApiJson.MAPPER.readValue(json, Published.class);
     }
 
     /** The key that the store names as its log's. */

@@ -62,7 +62,19 @@ final class ModuleRules {
             entry("convert", List.of("table", "support")),
             entry("protocols", List.of("model", "support", "connect", "convert", "broker", "kafka")),
             entry("maker", List.of("model", "pricing", "api", "view", "service", "riskmodels", "connect")),
-            entry("broker", List.of("model", "margin", "pricing", "table", "api", "view", "support", "riskmodels")),
+            entry(
+                    "broker",
+                    List.of(
+                            "model",
+                            "margin",
+                            "pricing",
+                            "table",
+                            "api",
+                            "view",
+                            "service",
+                            "riskmodels",
+                            "identity",
+                            "supervision")),
             entry("federation", List.of("model", "table", "api", "support")),
             entry("analytics", List.of("model", "table", "pricing", "api", "view", "service", "index", "computeapi")),
             entry(

@@ -53,6 +53,10 @@ record DemoDesks(String url, Api visitor) {
                 "the order has ended",
                 () -> broker(path).at("/order/status").asString().matches("filled|cancelled"));
         assertThat(broker(path).at("/order/filled_lots").asLong()).isPositive();
+        Poll.slowlyUntil(
+                "the clerk's deposit waits",
+                () -> broker("office").findValuesAsString("request").contains("POST payments"));
+        assertThat(broker("office").at("/proofs/0/status").asString()).isEqualTo("proved");
         for (String outside : List.of("../ws", "/desk", "orders/..", "orders/a/../../..")) {
             assertThat(relay("GET", outside, "{}").at("/error/data/param").asString(""))
                     .as(outside)

@@ -92,18 +92,19 @@ class BrokerAccountsTest {
                 "--fix",
                 port + 1);
         start();
-        logins.put(
-                "carol",
-                "Bearer carol:"
-                        + JSON.readTree(office("staff", "carol", "--json"))
-                                .path("secret")
-                                .asString());
         for (String name : List.of("ann", "bob")) {
             int account = "ann".equals(name) ? 2 : 3;
             office("client", name, "--deposit", 50_000, "--full-name", account == 2 ? "安娜" : "鲍勃");
             venue.operate("member", "assign", "--account", account, "--member", 1, "--as", "INDIVIDUAL");
             key(account, folder.resolve("broker/client-keys/sh/" + name + ".json"));
         }
+        office("reconcile", "--closing", 100_000, "--date", "2026-12-01");
+        logins.put(
+                "carol",
+                "Bearer carol:"
+                        + JSON.readTree(office("staff", "carol", "--json"))
+                                .path("secret")
+                                .asString());
         until("both accounts are funded", () -> equity(2) == 50_000 && equity(3) == 50_000);
     }
 
@@ -155,6 +156,7 @@ class BrokerAccountsTest {
         until("the stop has filled", () -> lots(2) == 1);
 
         office("client", "bob", "--deposit", -20_000, "--reference", "out");
+        api("approvals", Map.of("proposal_id", api("office", null).findValue("proposal_id")));
         until("the advance has come back", () -> equity(3) < 31_000);
         venue.setTime(Instant.parse("2026-12-02T01:05:00Z"));
         until(

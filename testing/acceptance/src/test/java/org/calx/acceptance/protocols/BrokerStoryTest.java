@@ -208,13 +208,23 @@ class BrokerStoryTest {
         }
         assertThatThrownBy(() -> office("client", "ann", "--deposit", 20_000))
                 .hasMessageContaining("needs --reference");
-        assertThat(office("status")).contains("2027-02-01: USD");
+        checkBank();
         office("staff", "carol", "--remove");
         assertThat(api("carol", "routes", null).path("error").path("reason").asString())
                 .isEqualTo("unauthorized");
         stop();
         assertThat(Calx.output("broker", "replay", folder.resolve("broker/broker-data")))
                 .contains("all identical");
+    }
+
+    private void checkBank() {
+        assertThatThrownBy(() -> office("status")).hasMessageContaining("statement is due");
+        office("reconcile", "--closing", 40_000, "--date", "2027-01-31");
+        api(
+                "carol",
+                "approvals",
+                Map.of("proposal_id", api("carol", "office", null).findValue("proposal_id")));
+        assertThat(office("status")).contains("2027-02-01: USD", "40000.00 by the statement");
     }
 
     private BigDecimal equity(String client, String date) {

@@ -70,7 +70,7 @@ class BrokerTutorialTest {
                 .map(block -> block.group(1).replace("8080", "" + port).replace("8081", "" + (port + 1)))
                 .toList();
         assertThat(Stream.of(1, 2, 4).flatMap(block -> blocks.get(block).lines()))
-                .hasSizeLessThanOrEqualTo(8);
+                .hasSizeLessThanOrEqualTo(9);
         openShell();
         run(blocks.get(0));
         String said = runEach(

@@ -16,6 +16,7 @@ import org.calx.broker.client.Instrument;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.client.OrderView;
 import org.calx.broker.client.Payment;
+import org.calx.broker.internal.bank.BankBook;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.money.Segregation;
 import org.calx.broker.money.Statement;
@@ -69,7 +70,8 @@ final class BackOffice {
             }
         }
         state.references.put(key, amount);
-        state.bankMicros.merge(currency, amount, Long::sum);
+        // A deposit is booked only after it has arrived.
+        state.bookAtBank(currency, amount, client.name(), payment.reference(), amount > 0 ? 0 : BankBook.TRANSIT_DAYS);
         state.routes.values().stream()
                 .filter(route -> route.accountOf(client).isClients())
                 .forEach(route -> route.askedNs = 0);
@@ -87,10 +89,31 @@ final class BackOffice {
         String key = "transfer " + route.name() + " " + transfer.reference();
         if (!isRepeated(key, transfer.reference(), transfer.amountMicros())) {
             state.references.put(key, transfer.amountMicros());
-            state.bankMicros.merge(route.venue.currency(), -transfer.amountMicros(), Long::sum);
+            state.bookAtBank(
+                    route.venue.currency(),
+                    -transfer.amountMicros(),
+                    route.name(),
+                    transfer.reference(),
+                    BankBook.TRANSIT_DAYS);
             route.cashMicros += transfer.amountMicros();
             route.askedNs = 0;
         }
+    }
+
+    static void reconcile(State state, String currency, BankBook.Statement statement) {
+        State.require(state.rateNanos.containsKey(currency), "the currency must be one of " + state.rateNanos.keySet());
+        BankBook book = state.bankBook(currency);
+        State.require(
+                statement.day() >= book.statementDay() && statement.day() <= state.day,
+                "a statement must not be older than the last one, or later than the business date "
+                        + LocalDate.ofEpochDay(state.day));
+        State.require(
+                statement.lines().stream().allMatch(line -> line.day() <= statement.day()),
+                "an entry is later than its statement's date");
+        long closingMicros = statement.closingMicros();
+        State.require(
+                closingMicros >= -MAX_AMOUNT_MICROS && closingMicros <= MAX_AMOUNT_MICROS, "the balance is too large");
+        book.reconcile(statement, state.bankMicros.getOrDefault(currency, 0L));
     }
 
     private boolean isRepeated(String key, String reference, long amountMicros) {

@@ -250,7 +250,8 @@ public final class Broker {
                                 Stream.<Input>of(
                                         new Input.Resume(saved),
                                         new Input.Extended(changes.save(saved)),
-                                        new Input.Extended(changes.saveClients())),
+                                        new Input.Extended(changes.saveClients()),
+                                        new Input.Extended(changes.saveBank())),
                                 changes.saveStresses())
                         .toList())
                 .orElse(List.of());

@@ -13,6 +13,7 @@ import org.calx.broker.internal.ClientTerm;
 import org.calx.broker.internal.Directory;
 import org.calx.broker.internal.Exercise;
 import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.bank.BankBook;
 import org.calx.broker.setup.Setup;
 import org.calx.model.Decimals;
 
@@ -56,6 +57,10 @@ final class Changes {
             case Change.SetFullName named -> setFullName(named.client(), named.fullName());
             case Change.RestoreClients saved -> restore(saved);
             case Change.News news -> onNews(state.route(news.venue()), news.news());
+            case Change.BankStatement bank -> BackOffice.reconcile(state, bank.currency(), bank.statement());
+            case Change.RestoreBank saved ->
+                saved.books()
+                        .forEach((currency, book) -> state.bankBook(currency).restore(book));
             case Change.EditClient edit -> edit(edit);
             case Change.SetLogin login -> setLogin(login.name(), login.login());
             case Change.ExerciseOption request -> exercises.request(request);
@@ -240,6 +245,12 @@ final class Changes {
                 .filter(route -> !route.stresses.isEmpty())
                 .map(route ->
                         new Input.Extended(new Change.News(route.name(), new VenueNews.Stresses(route.stresses))));
+    }
+
+    Change.RestoreBank saveBank() {
+        Map<String, BankBook.Saved> books = new TreeMap<>();
+        state.bankBooks.forEach((currency, book) -> books.put(currency, book.save()));
+        return new Change.RestoreBank(books);
     }
 
     Change.RestoreClients saveClients() {

@@ -21,6 +21,8 @@ import org.calx.broker.internal.Exercise;
 import org.calx.broker.internal.Headroom;
 import org.calx.broker.internal.MarginCall;
 import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.bank.BankBook;
+import org.calx.broker.internal.bank.MoneyProof;
 import org.calx.broker.money.Account;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.money.Segregation;
@@ -277,6 +279,15 @@ public final class Reports {
     /** Every past day, and then now. */
     public List<Segregation> segregation() {
         return Stream.concat(state.segregation.stream(), office.segregation().stream())
+                .toList();
+    }
+
+    /** Clients' money now, by currency, as far as the bank confirms it. */
+    public List<MoneyProof> moneyProofs() {
+        return office.segregation().stream()
+                .map(row -> state.bankBooks
+                        .getOrDefault(row.currency(), new BankBook())
+                        .prove(row, state.bankMicros.getOrDefault(row.currency(), 0L)))
                 .toList();
     }
 

@@ -13,6 +13,7 @@ import org.calx.broker.evidence.Decision;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.Directory;
 import org.calx.broker.internal.Exercise;
+import org.calx.broker.internal.bank.BankBook;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.money.Prices;
 import org.calx.broker.money.Segregation;
@@ -27,6 +28,7 @@ final class State implements Prices {
     final Map<String, Client> clients = new LinkedHashMap<>();
     final Map<String, Long> rateNanos = new TreeMap<>();
     final Map<String, Long> bankMicros = new TreeMap<>();
+    final Map<String, BankBook> bankBooks = new TreeMap<>();
     final Map<String, Long> references = new TreeMap<>();
     final LinkedHashMap<Long, Parent> parents = new LinkedHashMap<>();
     final Map<Long, Child> children = new HashMap<>();
@@ -70,6 +72,17 @@ final class State implements Prices {
 
     Client house() {
         return clients.get(Setup.HOUSE);
+    }
+
+    BankBook bankBook(String currency) {
+        return bankBooks.computeIfAbsent(currency, _ -> new BankBook());
+    }
+
+    /** Changes the balance at the bank, whose statement must show that within some days. */
+    void bookAtBank(String currency, long amountMicros, String party, String reference, int transitDays) {
+        long beforeMicros = bankMicros.getOrDefault(currency, 0L);
+        bankBook(currency).add(new BankBook.Booking(party, reference, amountMicros, day + transitDays), beforeMicros);
+        bankMicros.put(currency, beforeMicros + amountMicros);
     }
 
     long nextId() {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.bank.BankBook;
 import org.calx.broker.money.Statement;
 
 /** Books the rows of a followed venue's transaction log that no order, settlement price or correction explains. */
@@ -40,7 +41,12 @@ final class VenueLedger {
             open(route, row);
         } else if ("deposit".equals(row.type()) || "withdrawal".equals(row.type())) {
             route.cashMicros += row.cashMicros();
-            state.bankMicros.merge(route.venue.currency(), -row.cashMicros(), Long::sum);
+            state.bookAtBank(
+                    route.venue.currency(),
+                    -row.cashMicros(),
+                    route.name(),
+                    reference(route, row),
+                    BankBook.TRANSIT_DAYS);
             route.askedNs = 0;
             payFee(route, row);
         } else {

@@ -1,17 +1,25 @@
 package org.calx.broker.http;
 
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.OrderRequest;
+import org.calx.broker.internal.Change;
+import org.calx.broker.internal.bank.BankBook;
 import org.calx.model.Decimals;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /** The fields of one request. Each mistake is a {@link BrokerException} that names the field. */
 record Arguments(JsonNode fields) {
     private static final int MAX_DIGITS = 30;
+    private static final JsonMapper SORTED =
+            JsonMapper.builder().enable(JsonNodeFeature.WRITE_PROPERTIES_SORTED).build();
 
     static BrokerException invalid(String message) {
         return new BrokerException(BrokerException.Reason.INVALID_REQUEST, message);
@@ -66,6 +74,32 @@ record Arguments(JsonNode fields) {
             throw invalid("limit_price must be positive; leave it out for a market order");
         }
         return has("limit_price") ? micros("limit_price") : 0;
+    }
+
+    /** The fields as JSON, whatever their order in the request. */
+    String canonical() {
+        return SORTED.writeValueAsString(fields);
+    }
+
+    private long epochDay(String name) {
+        try {
+            return LocalDate.parse(text(name)).toEpochDay();
+        } catch (DateTimeParseException _) {
+            throw invalid(name + " must be a date such as 2027-01-29");
+        }
+    }
+
+    Change.BankStatement bankStatement() {
+        if (has("entries") && !fields.get("entries").isArray()) {
+            throw invalid("entries must be a list");
+        }
+        List<BankBook.Line> lines = fields.path("entries")
+                .valueStream()
+                .map(Arguments::new)
+                .map(entry -> new BankBook.Line(entry.epochDay("date"), entry.micros("amount")))
+                .toList();
+        return new Change.BankStatement(
+                text("currency"), new BankBook.Statement(epochDay("date"), micros("closing"), lines));
     }
 
     OrderRequest order() {

@@ -38,6 +38,7 @@ import org.calx.support.internal.transport.HttpTransport;
 /** Serves {@code /api}, {@code /ws} and the page. Secrets travel in a header and never in a cookie, so other sites cannot use them. */
 public final class HttpApi implements AutoCloseable {
     static final int MAX_REQUEST_BYTES = 16_384;
+    private static final int MAX_BANK_STATEMENT_BYTES = 1 << 20;
 
     private static final Pattern FILE = Pattern.compile("/((?:assets/)?[\\w-]+\\.(html|js|css|svg|woff2))");
     private static final Map<String, String> TYPES = Map.of(
@@ -89,7 +90,7 @@ public final class HttpApi implements AutoCloseable {
                 .shutdownHook(false)
                 .shutdownGracePeriod(Duration.ofMillis(200))
                 .connectionOptions(options -> options.tcpNoDelay(true))
-                .maxPayloadSize(MAX_REQUEST_BYTES)
+                .maxPayloadSize(MAX_BANK_STATEMENT_BYTES)
                 .addProtocol(Http1Config.builder()
                         .addReceiveListener(new WebSocketHandshake())
                         .build())

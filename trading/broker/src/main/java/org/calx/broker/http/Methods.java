@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.calx.api.internal.env.Environment;
 import org.calx.broker.client.BookView;
@@ -23,6 +24,7 @@ import org.calx.broker.core.Reports;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.Exercise;
 import org.calx.broker.internal.StatementText;
+import org.calx.broker.internal.bank.MoneyProof;
 import org.calx.broker.money.Statement;
 import org.calx.broker.routing.Strategy;
 
@@ -36,6 +38,7 @@ final class Methods {
     private final Guesses guesses = new Guesses(Environment::nanoTime);
     private final ClientPort port;
     private final Office office;
+    private final Optional<StaffGuard> guard;
 
     /** Who has signed in. An operator acts for the client that a request names. */
     record User(String name, boolean operator) {
@@ -56,17 +59,43 @@ final class Methods {
         final boolean signedIn;
 
         Denied(boolean signedIn) {
-            super(signedIn ? "only the operator may do this" : "the name or the secret is wrong", null, false, false);
+            this(signedIn, signedIn ? "only the operator may do this" : "the name or the secret is wrong");
+        }
+
+        Denied(boolean signedIn, String message) {
+            super(message, null, false, false);
             this.signedIn = signedIn;
         }
     }
 
-    /** @param route the HTTP verb and path; a last segment {@code *} is the client's order id */
+    /**
+     * A method of the API.
+     *
+     * @param route the HTTP verb and path; a last segment {@code *} is the client's order id
+     * @param check rejects a malformed request before it becomes a proposal
+     */
     record Method(
             String route,
             boolean forOperator,
             List<String> fields,
-            BiFunction<User, Arguments, CompletableFuture<?>> handler) {}
+            Consumer<Arguments> check,
+            BiFunction<User, Arguments, CompletableFuture<?>> handler) {
+        Method(
+                String route,
+                boolean forOperator,
+                List<String> fields,
+                BiFunction<User, Arguments, CompletableFuture<?>> handler) {
+            this(route, forOperator, fields, _ -> {}, handler);
+        }
+
+        Object run(User user, Arguments arguments) {
+            try {
+                return handler.apply(user, arguments).join();
+            } catch (CompletionException e) {
+                throw e.getCause() instanceof BrokerException rejected ? rejected : e;
+            }
+        }
+    }
 
     /** What the page shows. Clients see only their own part, and no routes. */
     record Desk(
@@ -93,6 +122,8 @@ final class Methods {
         addReports();
         addOperations();
         byName.putAll(new Users(office).methods());
+        guard = office.store().map(store -> new StaffGuard(store, office, byRoute));
+        guard.ifPresent(staff -> byName.putAll(staff.methods()));
         byName.values().forEach(method -> byRoute.put(method.route(), method));
     }
 
@@ -224,6 +255,18 @@ final class Methods {
                         in.text("reference")));
         operate("resolve", "child_id", in -> new Input.Resolve(in.scaled("child_id", 0)));
         operate("clear-breaks", "venue", in -> new Input.ClearBreaks(in.text("venue")));
+        List<String> fields = List.of("currency", "date", "closing", "entries");
+        byName.put(
+                "bank-statements",
+                new Method("POST bank-statements", true, fields, Arguments::bankStatement, this::reconcile));
+    }
+
+    private CompletableFuture<MoneyProof> reconcile(User user, Arguments in) {
+        office.request(new Input.Extended(in.bankStatement())).join();
+        return office.read(reports -> reports.moneyProofs().stream()
+                .filter(proof -> proof.currency().equals(in.text("currency")))
+                .findFirst()
+                .orElseThrow());
     }
 
     private interface Query {
@@ -246,9 +289,11 @@ final class Methods {
     }
 
     private void operate(String name, String fields, Function<Arguments, Input.Request> request) {
-        byName.put(name, new Method("POST " + name, true, List.of(fields.split(" ")), (_, in) -> office.request(
-                        request.apply(in))
-                .thenApply(_ -> "ok")));
+        byName.put(
+                name,
+                new Method("POST " + name, true, List.of(fields.split(" ")), request::apply, (_, in) -> office.request(
+                                request.apply(in))
+                        .thenApply(_ -> "ok")));
     }
 
     Optional<Method> named(String name) {
@@ -281,10 +326,8 @@ final class Methods {
             throw new Denied(true);
         }
         arguments.allowOnly(method.fields());
-        try {
-            return method.handler().apply(user, arguments).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof BrokerException rejected ? rejected : e;
-        }
+        return user.operator() && guard.isPresent()
+                ? guard.get().call(method, user, arguments)
+                : method.run(user, arguments);
     }
 }

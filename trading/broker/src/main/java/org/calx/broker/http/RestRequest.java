@@ -5,6 +5,7 @@ import java.net.SocketAddress;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import org.calx.broker.internal.office.OfficeStore;
 import tools.jackson.databind.node.ObjectNode;
 
 /** A request under {@code /api}, whichever server has received it. Its path is still encoded. */
@@ -13,18 +14,25 @@ record RestRequest(
     static final String API = "/api/";
 
     private static final String ORDERS = "orders/";
+    private static final String BANK_STATEMENTS = API + "bank-statements";
     private static final String BEARER = "Bearer ";
     private static final String JSON = "application/json";
 
     record Reply(int status, String type, String text) {}
 
     Reply answer(Methods methods) {
+        if (body.length() > HttpApi.MAX_REQUEST_BYTES && !BANK_STATEMENTS.equals(rawPath)) {
+            return new Reply(HttpURLConnection.HTTP_ENTITY_TOO_LARGE, "text/plain", "the request is too large");
+        }
         Object result;
         try {
             result = call(methods);
         } catch (RuntimeException e) {
             Failure.Reported failure = Failure.of(e);
             return new Reply(failure.status(), JSON, Json.write(Map.of("error", failure.error())));
+        }
+        if (result instanceof OfficeStore.Proposal) {
+            return new Reply(HttpURLConnection.HTTP_ACCEPTED, JSON, Json.write(result));
         }
         return result instanceof Methods.Document(String type, String text)
                 ? new Reply(HttpURLConnection.HTTP_OK, type + "; charset=utf-8", text)

@@ -10,7 +10,10 @@ import java.util.stream.Stream;
 import org.calx.broker.core.Input;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.ClientTerm;
+import org.calx.broker.internal.Directory;
+import org.calx.broker.internal.office.OfficeStore;
 import org.calx.broker.setup.Setup;
+import org.calx.identity.Role;
 import org.calx.service.Secrets;
 
 /** The operators' methods for clients and staff. A secret is generated here, and shown once. */
@@ -41,7 +44,7 @@ final class Users {
                                         user.name(), reports -> reports.directory().setup().clients().stream()
                                                 .map(client -> describe(client, reports.fullName(client.name())))
                                                 .toList())),
-                "set-client", new Methods.Method("POST clients", true, fields, this::setClient),
+                "set-client", new Methods.Method("POST clients", true, fields, Users::edit, this::setClient),
                 "staff",
                         new Methods.Method(
                                 "GET staff",
@@ -57,7 +60,7 @@ final class Users {
                                                 .map(Map.Entry::getKey)
                                                 .sorted()
                                                 .toList())),
-                "set-staff", new Methods.Method("POST staff", true, List.of("name", "login"), this::setStaff));
+                "set-staff", new Methods.Method("POST staff", true, List.of("name", "login", "role"), this::setStaff));
     }
 
     private static Map<String, Object> describe(Setup.Client client, String fullName) {
@@ -71,8 +74,7 @@ final class Users {
         return row;
     }
 
-    private CompletableFuture<Saved> setClient(Methods.User user, Arguments in) {
-        String name = in.text("client");
+    private static Change.EditClient edit(Arguments in) {
         Map<String, Long> values = new TreeMap<>();
         Stream.of(ClientTerm.values())
                 .filter(term -> in.has(term.key()))
@@ -80,26 +82,45 @@ final class Users {
         if (!Change.SetFullName.isValid(in.text("full_name", ""))) {
             throw Arguments.invalid(Change.SetFullName.RULE);
         }
-        boolean isNew = office.read(user.name(), reports -> reports.directory().setup().clients().stream()
+        return new Change.EditClient(in.text("client"), in.text("manager", null), values);
+    }
+
+    private CompletableFuture<Saved> setClient(Methods.User user, Arguments in) {
+        String name = in.text("client");
+        boolean isNew = office.read(reports -> reports.directory().setup().clients().stream()
                         .noneMatch(client -> client.name().equals(name)))
                 .join();
         String login = login(in, isNew ? "new" : "keep");
-        office.request(new Input.Extended(new Change.EditClient(name, in.text("manager", null), values)))
-                .join();
+        office.request(new Input.Extended(edit(in))).join();
         if (in.has("full_name")) {
             office.request(new Input.Extended(new Change.SetFullName(name, in.text("full_name"))))
                     .join();
         }
-        return "keep".equals(login)
-                ? CompletableFuture.completedFuture(new Saved(name, null))
-                : setSecret(name, false, login);
+        return setSecret(name, false, login);
     }
 
     private CompletableFuture<Saved> setStaff(Methods.User user, Arguments in) {
-        if (!"operator".equals(user.name())) {
+        String name = in.text("name");
+        boolean isOwnLogin = name.equals(user.name()) && !in.has("role");
+        if (!"operator".equals(user.name()) && !isOwnLogin) {
             throw new Methods.Denied(true);
+        } else if ("operator".equals(name)) {
+            throw Arguments.invalid("operator is a reserved name");
         }
-        return setSecret(in.text("name"), true, login(in, "new"));
+        Directory.Login before =
+                office.read(reports -> reports.directory().logins().get(name)).join();
+        boolean canSignIn = before != null && before.isStaff() && !before.hash().isEmpty();
+        String login = login(in, canSignIn && in.has("role") ? "keep" : "new");
+        // The role comes first, so that a crash cannot leave a login with more rights than it was given.
+        office.store().ifPresent(store -> store.setAccess(name, in.has("role") ? role(in) : store.role(name)));
+        return setSecret(name, true, login);
+    }
+
+    private static Role role(Arguments in) {
+        return OfficeStore.ROLES.stream()
+                .filter(role -> role.name().equalsIgnoreCase(in.text("role")))
+                .findFirst()
+                .orElseThrow(() -> Arguments.invalid("role must be operator, compliance or regulator"));
     }
 
     private static String login(Arguments in, String otherwise) {
@@ -110,6 +131,9 @@ final class Users {
     }
 
     private CompletableFuture<Saved> setSecret(String name, boolean isStaff, String login) {
+        if ("keep".equals(login)) {
+            return CompletableFuture.completedFuture(new Saved(name, null));
+        }
         String secret = "new".equals(login) ? Secrets.randomHex(SECRET_BYTES) : "";
         return office.setSecret(name, isStaff, secret)
                 .thenApply(_ -> new Saved(name, secret.isEmpty() ? null : secret));

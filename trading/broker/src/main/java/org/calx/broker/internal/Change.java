@@ -3,6 +3,7 @@ package org.calx.broker.internal;
 import java.util.List;
 import java.util.Map;
 import org.calx.broker.client.Series;
+import org.calx.broker.internal.bank.BankBook;
 import org.calx.broker.setup.Setup;
 
 /** The inputs that came after release 7a3eb145. They are kept apart so that {@code Input} need not grow again. */
@@ -56,6 +57,12 @@ public sealed interface Change {
 
     /** A client's own account at a venue. Its lots are by symbol. */
     record SavedAccount(String venue, String client, Map<String, Long> ledgerLots, long ledgerId, long ledgerMs) {}
+
+    /** The bank's statement of the accounts that hold clients' money in a currency. */
+    record BankStatement(String currency, BankBook.Statement statement) implements Change {}
+
+    /** Follows each {@link RestoreClients}, with the open items at the bank by currency. */
+    record RestoreBank(Map<String, BankBook.Saved> books) implements Change {}
 
     /** What a venue said. */
     record News(String venue, VenueNews news) implements Change {}

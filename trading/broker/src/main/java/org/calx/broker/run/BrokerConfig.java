@@ -16,6 +16,7 @@ import org.calx.broker.client.ClientProtocol;
 import org.calx.broker.http.HttpSettings;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.ClientTerm;
+import org.calx.broker.internal.office.OfficeRules;
 import org.calx.broker.setup.Setup;
 import org.calx.broker.setup.SetupReader;
 import org.calx.broker.venue.VenueFactory;
@@ -44,7 +45,16 @@ public record BrokerConfig(
     public static final String OPERATOR = "operator";
 
     private static final Set<String> KEYS = Set.of(
-            "data", "sync", "http", "tls", "insecure-http", "rate-limit", "burst", "operator-secret", "protocols");
+            "data",
+            "sync",
+            "http",
+            "tls",
+            "insecure-http",
+            "rate-limit",
+            "burst",
+            "operator-secret",
+            "protocols",
+            "office");
     private static final int MAX_RATE = 1_000_000;
     private static final int MIN_SECRET_LENGTH = 16;
     private static final int MICRO_DIGITS = 6;
@@ -70,6 +80,7 @@ public record BrokerConfig(
         // Only checked here, because this record has no place for it.
         laterPolicy(file);
         exitRules(file);
+        OfficeRules.read(file);
         Map<String, VenuePort> spareFeeds = new TreeMap<>();
         for (String name : ports.keySet()) {
             String section = SetupReader.path("venues", name) + ".spare-feed";

@@ -45,6 +45,8 @@ import org.calx.broker.http.Office;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.Directory;
 import org.calx.broker.internal.Exercise;
+import org.calx.broker.internal.office.OfficeRules;
+import org.calx.broker.internal.office.OfficeStore;
 import org.calx.broker.journal.FileJournal;
 import org.calx.broker.setup.Setup;
 import org.calx.service.Secrets;
@@ -64,6 +66,7 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final RateLimits limits;
     private BrokerLoop loop;
+    private OfficeStore store;
 
     private RunningBroker(BrokerConfig config, LongSupplier clockNs) {
         limits = new RateLimits(config.rate(), clockNs);
@@ -121,6 +124,8 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
         FileJournal journal = new FileJournal(config.folder(), standby.reader(), config.syncs());
         parts.push(journal);
         loop = new BrokerLoop(config, standby.broker(), journal, clockNs);
+        store = new OfficeStore(config.folder(), OfficeRules.read(config.file()), loop::directory, clockNs);
+        parts.push(store);
         loop.start();
         parts.push(loop::stop);
         HttpApi http = HttpApi.start(config.http(), this, this, webPage);
@@ -158,9 +163,14 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
         return limits.call(user, RateLimits.Kind.QUERIES, () -> read(query));
     }
 
-    /** Runs a query on the broker's thread. */
+    @Override
     public <T> CompletableFuture<T> read(Function<Reports, T> query) {
         return loop.read(query);
+    }
+
+    @Override
+    public Optional<OfficeStore> store() {
+        return Optional.of(store);
     }
 
     @Override
