@@ -22,6 +22,9 @@ const ID_PARAMS: Record<string, string | undefined> = {
   'private/grid.bid': 'request_id',
 };
 
+/** The venue recognises a repeated order for 15 minutes, of which five are left for its way there. */
+const MAX_RESEND_AGE_MS = 600_000;
+
 /** Delays that double from 50 ms to 2 s, each cut by up to half so that clients do not return together. */
 const delayMs = (attempt: number) => Math.min(2_000, 50 * 2 ** attempt) * (1 - Math.random() / 2);
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
@@ -62,11 +65,13 @@ export class Session {
   async call(method: string, params: Record<string, unknown>): Promise<unknown> {
     const deadlineMs = performance.now() + this.timeoutMs;
     const isIdempotent = QUERY.test(method) || Boolean(params[ID_PARAMS[method] ?? '']);
+    const resendUntilMs = ID_PARAMS[method] === 'client_order_id' ? Date.now() + MAX_RESEND_AGE_MS : Infinity;
     let lost: RpcError | undefined;
     for (let attempt = 0; ; attempt++) {
       await this.ready(deadlineMs).catch((error: unknown) => {
         throw lost ? new OutcomeUnknown(method, params, lost) : error;
       });
+      if (lost && Date.now() > resendUntilMs) throw new OutcomeUnknown(method, params, lost);
       try {
         return await this.connection.call(method, params);
       } catch (error) {

@@ -17,6 +17,39 @@ FUTURE = nautilus.InstrumentId.from_str("H100-31DEC26.DERIBIT")
 OWNER = {"trader_id": nautilus.TraderId("T-001"), "strategy_id": nautilus.StrategyId("S-001"), "instrument_id": FUTURE}
 
 
+async def life(events: asyncio.Queue[Any], order: Any, last_kind: str) -> list[dict[str, Any]]:
+    """An order's next events, up to the first of a kind."""
+    seen: list[dict[str, Any]] = []
+    while not seen or seen[-1]["type"] != last_kind:
+        event = await asyncio.wait_for(events.get(), 30)
+        fields = event.to_dict() if type(event).__name__.startswith("Order") else {}
+        if fields.get("client_order_id") == str(order):
+            seen.append(fields)
+    return seen
+
+
+async def check_sequences(socket: Any, events: asyncio.Queue[Any]) -> None:
+    """An order grows before it fills, and fills before it ends. Nine lots are offered at 2.51."""
+    buy, limit, lots = nautilus.OrderSide.BUY, nautilus.OrderType.LIMIT, nautilus.Quantity.from_int
+    low, offer = nautilus.Price.from_str("2.40"), nautilus.Price.from_str("2.51")
+    edited, partial = nautilus.ClientOrderId("O-3"), nautilus.ClientOrderId("O-4")
+
+    await socket.submit_order(buy, lots(2), limit, edited, price=low, time_in_force=nautilus.TimeInForce.GTC, **OWNER)
+    (accepted,) = await life(events, edited, "OrderAccepted")
+    await socket.modify_order(accepted["venue_order_id"], lots(5), offer, edited, **OWNER)
+    seen = await life(events, edited, "OrderFilled")
+    assert [each["type"] for each in seen] == ["OrderUpdated", "OrderFilled"], seen
+    assert float(seen[0]["quantity"]) == float(seen[1]["last_qty"]) == 5, seen
+
+    immediate = nautilus.TimeInForce.IOC
+    await socket.submit_order(buy, lots(6), limit, partial, price=offer, time_in_force=immediate, **OWNER)
+    seen = await life(events, partial, "OrderCanceled")
+    assert seen[0]["type"] == "OrderAccepted", seen
+    # The adapter can report a taker's fill twice, from the answer and from the channel.
+    fills = {each["trade_id"]: float(each["last_qty"]) for each in seen if each["type"] == "OrderFilled"}
+    assert list(fills.values()) == [4], seen
+
+
 async def main(url: str, client_id: str, secret: str) -> None:
     http = nautilus.DeribitHttpClient(api_key=client_id, api_secret=secret, base_url=url + "/api/v2")
     instruments = await http.request_instruments(nautilus.DeribitCurrency.ANY, None)
@@ -62,6 +95,7 @@ async def main(url: str, client_id: str, secret: str) -> None:
     assert len(await http.request_fill_reports(ACCOUNT, FUTURE)) == 1
     assert len(await http.request_order_status_reports(ACCOUNT, FUTURE, open_only=False)) == 2
     assert len(await http.request_trades(FUTURE)) == 1
+    await check_sequences(socket, events)
     await socket.close()
 
 

@@ -20,7 +20,7 @@ class ApiError(CalxError):
 class OutcomeUnknown(CalxError):
     """No answer came, so the request may or may not have been executed.
 
-    To find out about an order, send `params` again: they include its `client_order_id`.
+    To find out about an order, send `params` again within 15 minutes: they include its `client_order_id`.
     """
 
     def __init__(self, method: str, params: dict[str, Any], cause: object) -> None:

@@ -14,6 +14,8 @@ _NOT_EXECUTED = frozenset(
     {"too_many_requests", "matching_engine_queue_full", "retry", "system_maintenance", "service_unavailable"}
 )
 _UNANSWERED = frozenset({"timed_out", "internal_server_error"})
+# The venue recognises a repeated order for 15 minutes, of which five are left for its way there.
+_MAX_RESEND_AGE_S = 600
 
 
 def backoff_s() -> Iterator[float]:
@@ -46,12 +48,14 @@ class Retry:
         self._deadline = time.monotonic() + timeout_s
         self._order_timeout_s = order_timeout_s if request.is_order and order_timeout_s is not None else math.inf
         self._stale_s = time.monotonic() + self._order_timeout_s
+        # By the wall clock, which also runs while the machine is suspended.
+        self._resend_until_s = time.time() + _MAX_RESEND_AGE_S if request.is_order else math.inf
         self._delays = backoff_s()
         self._lost: Exception | None = None
 
     def require_fresh(self) -> None:
         """Raises `Unreachable` for an order whose time ran out while it waited for a connection."""
-        if time.monotonic() > self._stale_s:
+        if time.monotonic() > self._stale_s or (self._lost and not self._may_resend()):
             raise Unreachable("there was no connection in time for the order")
 
     def delay_s(self, error: CalxError | OSError) -> float:
@@ -68,6 +72,9 @@ class Retry:
         if isinstance(error, ApiError) and error.name == "too_many_requests":
             # The venue is there, and the order only waits for the caller's own earlier requests.
             self._stale_s = next_s + self._order_timeout_s
-        if (self._lost and not self._request.is_idempotent) or next_s > min(self._deadline, self._stale_s):
+        if (self._lost and not self._may_resend()) or next_s > min(self._deadline, self._stale_s):
             raise OutcomeUnknown(self._request.method, self._request.params, self._lost) if self._lost else error
         return delay_s
+
+    def _may_resend(self) -> bool:
+        return self._request.is_idempotent and time.time() < self._resend_until_s

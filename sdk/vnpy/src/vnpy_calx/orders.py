@@ -17,6 +17,9 @@ from vnpy_calx.link import Link
 
 # The API's bound on how long a command can still be on its way from a gateway to the exchange.
 _IN_FLIGHT_S = 10
+# The exchange still recognises the copy of an order that is this old.
+_MAX_COPY_AGE_S = 600
+_PAST_DEADLINE_MS = 1
 _BUSY_DELAY_S = 0.1
 _ORDER_TIMEOUT_S = 5
 # Below the SDK's own limit, beyond which it would queue an order.
@@ -24,7 +27,7 @@ _MAX_UNANSWERED = 50
 
 
 class Orders:
-    """An order is sent now or rejected, and never sent again. A cancel is kept until the venue has had it."""
+    """An order is sent now or rejected, and never entered later. A cancel is kept until the venue has had it."""
 
     def __init__(self, gateway: BaseGateway, account: Account) -> None:
         self._gateway = gateway
@@ -32,6 +35,7 @@ class Orders:
         self._unanswered = asyncio.Semaphore(_MAX_UNANSWERED)
         # When the answer to each unresolved order was lost, by the monotonic clock.
         self._lost_s: dict[str, float] = {}
+        self._expired_copies: dict[str, Request[convert.Json]] = {}
         self._written_off: set[str] = set()
         self._to_cancel: set[str] = set()
         self._cancelling: set[str] = set()
@@ -43,6 +47,8 @@ class Orders:
         except OutcomeUnknown as error:
             self._gateway.write_log(f"order {order.orderid} will be resolved when the venue answers: {error}")
             self._lost_s[order.orderid] = time.monotonic()
+            params = {**error.params, "valid_until": _PAST_DEADLINE_MS}
+            self._expired_copies[order.orderid] = Request(error.method, params)
         except (CalxError, ValueError) as error:
             self._reject(order, error)
         link.changed.set()
@@ -83,7 +89,7 @@ class Orders:
         await asyncio.gather(*(self.cancel(link, orderid) for orderid in list(self._to_cancel)))
         for orderid, lost_s in list(self._lost_s.items()):
             if orderid in self._account.venue_ids or await self._resolve(link, orderid, lost_s):
-                del self._lost_s[orderid]
+                del self._lost_s[orderid], self._expired_copies[orderid]
 
     async def _enter(self, link: Link, request: OrderRequest, order: OrderData) -> str:
         method = "private/buy" if request.direction is Direction.LONG else "private/sell"
@@ -115,19 +121,29 @@ class Orders:
 
     async def _resolve(self, link: Link, orderid: str, lost_s: float) -> bool:
         """Returns whether the order's fate is known."""
-        is_overdue = time.monotonic() - lost_s > _IN_FLIGHT_S
+        age_s = time.monotonic() - lost_s
         try:
-            order = await link.client.send_once(api.resolve_order(client_order_id=orderid))
+            venue_id = await self._find(link, orderid, age_s)
         except ApiError as error:
-            if error.name != "order_not_found" or not is_overdue:
+            is_absent = error.name == "order_not_found" or error.data.get("reason") == "DEADLINE_PASSED"
+            if not is_absent or age_s <= _IN_FLIGHT_S:
                 return False
             self._written_off.add(orderid)
             self._reject(self._account.orders[orderid], "it never reached the venue")
             return True
-        self._account.venue_ids[orderid] = order["order_id"]
+        self._account.venue_ids[orderid] = venue_id
         self._account.reload_next()
         link.changed.set()
         return True
+
+    async def _find(self, link: Link, orderid: str, age_s: float) -> str:
+        """Returns the venue's id. If the records cannot know, the exchange recognises an expired copy or rejects it."""
+        try:
+            return str((await link.client.send_once(api.resolve_order(client_order_id=orderid)))["order_id"])
+        except ApiError as error:
+            if error.name != "history_unavailable" or age_s > _MAX_COPY_AGE_S:
+                raise
+        return str((await link.client.send_once(self._expired_copies[orderid]))["order"]["order_id"])
 
     def _reject(self, order: OrderData, reason: object) -> None:
         self._gateway.write_log(f"order failed: {reason}")

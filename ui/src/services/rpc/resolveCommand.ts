@@ -24,6 +24,9 @@ const COMMAND_LIFETIME_MS = 10_000;
 const MAX_RESEND_AGE_MS = 120_000;
 const PAST_DEADLINE_MS = 1;
 const ORDER_NOT_FOUND = 10_004;
+const HISTORY_UNAVAILABLE = 29_001;
+/** The exchange still recognises the copy of an order that is this old. */
+const MAX_COPY_AGE_MS = 600_000;
 /** Its signed bytes hold a sequence number, which the exchange executes once. */
 const SIGNED_COMMAND = 'public/calx.operate';
 
@@ -36,7 +39,7 @@ export async function resolveCommand(
   params: Wire,
   sentMs: number,
 ): Promise<Resolution> {
-  if (methodKind(method) === 'order') return findOrder(sender, method, params);
+  if (methodKind(method) === 'order') return findOrder(sender, method, params, sentMs);
   if (params.request_id === undefined && method !== SIGNED_COMMAND) return UNKNOWN;
   return poll(sender, async () =>
     Date.now() - sentMs > MAX_RESEND_AGE_MS
@@ -46,14 +49,16 @@ export async function resolveCommand(
 }
 
 /** An order is never entered late, because the market has moved on. */
-function findOrder(sender: Sender, method: string, params: Wire): Promise<Resolution> {
+function findOrder(sender: Sender, method: string, params: Wire, sentMs: number): Promise<Resolution> {
   let missingSinceMs: number | undefined;
   return poll(sender, async () => {
     try {
       const order = await sender.send('private/calx.resolve_order', { client_order_id: params.client_order_id });
       return { result: 'executed', answer: { order, trades: [] } };
     } catch (thrown) {
-      if (asRpcError(thrown).code !== ORDER_NOT_FOUND) throw thrown;
+      const { code } = asRpcError(thrown);
+      const canAskExchange = code === HISTORY_UNAVAILABLE && Date.now() - sentMs < MAX_COPY_AGE_MS;
+      if (code !== ORDER_NOT_FOUND && !canAskExchange) throw thrown;
     }
     missingSinceMs ??= Date.now();
     return Date.now() - missingSinceMs < COMMAND_LIFETIME_MS ? null : sendExpiredCopy(sender, method, params);

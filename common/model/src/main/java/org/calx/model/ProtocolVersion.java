@@ -47,7 +47,9 @@ public enum ProtocolVersion {
      * An account's working orders never keep it from closing a position; API keys have an API version; unpaid gains are in every
      * default's reach; liquidation checks partial fills.
      */
-    KEPT_PROMISES;
+    KEPT_PROMISES,
+    /** A client order id is remembered for 15 minutes, however many orders follow it. */
+    SAFE_RESENDS;
 
     private static final ProtocolVersion[] VALUES = values();
 

@@ -185,6 +185,7 @@ final class DayToRecord implements CommandLog {
     }
 
     private void trade() {
+        SafeResendsToRecord.run(this);
         long resting = done(gateway, c -> c.submitOrder(OrderRequest.limit(1, 1, Side.BUY, 250, 10)));
         done(gateway, c -> c.submitOrder(OrderRequest.limit(2, 1, Side.SELL, 249, 4)));
         done(gateway, c -> c.amendOrder(1, resting, 248, 9));

@@ -110,6 +110,15 @@ class FixRecoveryTest {
     }
 
     @Test
+    void aRepeatThatIsTooOldToCheckIsNotEntered() {
+        trader.send("D", "97=Y|11=old|60=20060101-00:00:00|55=" + SmallVenue.SYMBOL + "|" + BID)
+                .expect("150=8|103=8|58=DEADLINE_PASSED: the repeat is too old*");
+        assertThat(venue.traderOrders()).isEmpty();
+        trader.send("D", "97=Y|11=new|60=NOW|55=" + SmallVenue.SYMBOL + "|" + BID)
+                .expect("150=0");
+    }
+
+    @Test
     void aGapInTheClientsMessagesIsFilledInOrder() {
         trader.nextOut = 4;
         trader.order("late", BID).expect("35=2|7=2");

@@ -19,7 +19,6 @@ import tools.jackson.databind.JsonNode;
  */
 public class ChaosTrader implements Runnable {
     private static final String LABEL = "chaos";
-    private static final int ORDER_NOT_FOUND = 10_004;
     private static final int MAX_LOTS = 3;
     private static final int MAX_TICKS_AWAY = 3;
     private static final int CANCEL_EVERY = 40;
@@ -114,7 +113,7 @@ public class ChaosTrader implements Runnable {
     protected Answer settle(String method, Map<String, String> order) {
         LockSupport.parkNanos(RETRY_NS);
         Answer found = api.call("private/calx.resolve_order", Map.of("client_order_id", order.get("client_order_id")));
-        return found.errorCode() == ORDER_NOT_FOUND ? api.call(method, order) : found;
+        return found.isNotFound() || found.isUnknown() ? api.call(method, order) : found;
     }
 
     OrderNote note(String clientOrderId, Answer answer, boolean uncertain) {

@@ -16,7 +16,6 @@ import org.calx.lab.chaos.TraderApi.Answer;
  * denied, and those must not be in the log after the link has returned.
  */
 final class PartitionProbe {
-    private static final int ORDER_NOT_FOUND = 10_004;
     private static final int MAX_ATTEMPTS = 60;
     private static final Duration RETRY = Duration.ofSeconds(1);
 
@@ -81,7 +80,7 @@ final class PartitionProbe {
         }
         for (String id : sent) {
             Answer found = answerOf(urls, "private/calx.resolve_order", Map.of("client_order_id", id));
-            if (found.result() == null && found.errorCode() != ORDER_NOT_FOUND) {
+            if (found.result() == null && !found.isNotFound()) {
                 findings.accept(id + " cannot be resolved: error " + found.errorCode());
             }
             trader.notes().add(trader.note(id, found, false));
@@ -96,7 +95,7 @@ final class PartitionProbe {
     private Answer answerOf(List<String> gateways, String method, Map<String, String> params) {
         try (TraderApi api = api(gateways, owner)) {
             Answer answer = api.call(method, params);
-            for (int attempt = 0; answer.isMissing(); attempt++) {
+            for (int attempt = 0; answer.isMissing() || answer.isUnknown(); attempt++) {
                 pause(attempt, "no gateway answers " + method);
                 answer = api.call(method, params);
             }

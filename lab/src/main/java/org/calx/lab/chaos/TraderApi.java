@@ -25,6 +25,9 @@ public final class TraderApi implements AutoCloseable {
     /** Errors after which a command may have taken effect, or the gateway cannot tell. */
     private static final Set<Integer> UNCERTAIN = Set.of(13_888, 11_051, 11_094, 10_047, 10_040, 13_009);
 
+    private static final int ORDER_NOT_FOUND = 10_004;
+    private static final int HISTORY_UNAVAILABLE = 29_001;
+
     private final HttpClient http =
             HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(2)).build();
     private final List<String> urls;
@@ -48,6 +51,15 @@ public final class TraderApi implements AutoCloseable {
 
         public boolean isMissing() {
             return result == null && errorCode == 0;
+        }
+
+        boolean isNotFound() {
+            return errorCode == ORDER_NOT_FOUND;
+        }
+
+        /** Whether the gateway lacks the history to answer. */
+        boolean isUnknown() {
+            return errorCode == HISTORY_UNAVAILABLE;
         }
     }
 
@@ -80,6 +92,10 @@ public final class TraderApi implements AutoCloseable {
             JsonNode json = JSON.readTree(body);
             if (json.has("result")) {
                 return new Answer(json.get("result"), 0);
+            }
+            if (json.at("/error/data").has("order_id")) {
+                // The exchange has recognised a repeat whose order this gateway cannot show.
+                return new Answer(json.at("/error/data"), 0);
             }
             int code = json.path("error").path("code").asInt();
             return code == 0 || UNCERTAIN.contains(code) ? Answer.MISSING : new Answer(null, code);

@@ -24,6 +24,9 @@ final class HttpTransport {
     /** The gateway answers within ten seconds, if only with {@code timed_out}. */
     static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
 
+    /** The venue recognises a repeat for 15 minutes, of which five are left for its way there. */
+    private static final Duration MAX_RESEND_AGE = Duration.ofMinutes(10);
+
     private final HttpClient http;
     private final URI endpoint;
     private final Credentials credentials;
@@ -49,6 +52,7 @@ final class HttpTransport {
 
     JsonNode call(String method, JsonNode params, boolean idempotent) {
         long deadlineNs = System.nanoTime() + retryFor.toNanos();
+        long resendUntilMs = System.currentTimeMillis() + MAX_RESEND_AGE.toMillis();
         Backoff backoff = new Backoff();
         Exception lost = null;
         try {
@@ -81,6 +85,9 @@ final class HttpTransport {
                     throw lost == null ? notExecuted : new OutcomeUnknownException(method, params, lost);
                 }
                 Thread.sleep(delayMs);
+                if (lost != null && Request.isOrder(method) && System.currentTimeMillis() > resendUntilMs) {
+                    throw new OutcomeUnknownException(method, params, lost);
+                }
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

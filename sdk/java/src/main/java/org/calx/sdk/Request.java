@@ -63,6 +63,10 @@ public final class Request<R> {
                         && !params.path(ID_PARAMS.get(method)).asString("").isEmpty();
     }
 
+    static boolean isOrder(String method) {
+        return "client_order_id".equals(ID_PARAMS.get(method));
+    }
+
     static boolean isQuery(String method) {
         return QUERY.matcher(method).matches();
     }

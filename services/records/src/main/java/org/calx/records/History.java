@@ -79,7 +79,9 @@ public final class History {
         Optional<Long> total =
                 select.table() == Tables.PAYMENTS ? Optional.of(select.count(transaction)) : Optional.empty();
         query.continuation().ifPresent(position -> select.beyond(position, query.oldestFirst()));
-        List<Object[]> found = select.rows(transaction, query.oldestFirst(), query.count() + 1, query.offset());
+        // A search ends at its first order, since looking for a second would read the account's whole history.
+        int limit = orderSearch().isPresent() ? 1 : query.count() + 1;
+        List<Object[]> found = select.rows(transaction, query.oldestFirst(), limit, query.offset());
         List<Object[]> rows = found.subList(0, Math.min(found.size(), query.count()));
         return new HistoryPage(
                 rows.stream()
@@ -168,11 +170,19 @@ public final class History {
             return select.equal("order_id", query.orderId().get());
         }
         select.inSql(PackedTable.ORDERS.isFinal());
+        orderSearch().ifPresent(search -> select.equal(search[0], search[1]));
         if (!query.includeUnfilled()) {
             int filled = Tables.ORDERS.index("filled_amount");
             select.where(row -> (Long) row[filled] > 0, "filled_amount > 0");
         }
         return inInstruments(timed(select), INSTRUMENT);
+    }
+
+    /** The column and the value by which the query searches for one order, if it does. */
+    private Optional<String[]> orderSearch() {
+        return query.query()
+                .filter(text -> query.subject() == Subject.ORDERS && text.matches("(?s)(client_order_id|label)=.*"))
+                .map(text -> text.split("=", 2));
     }
 
     private Select transactions() {

@@ -1,11 +1,16 @@
 package org.calx.core.trading;
 
+import org.calx.core.book.Orders;
 import org.calx.core.snapshot.SnapshotReader;
 import org.calx.core.snapshot.SnapshotWriter;
 import org.calx.model.OrderType;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.VenueLimits;
 
-/** The remembered client order ids of every account. */
+/**
+ * The remembered client order ids of every account. Its last ids are in its own ring, and from {@link
+ * ProtocolVersion#SAFE_RESENDS} they then wait in the {@link OverflowIds}.
+ */
 public final class ClientOrderIdTable {
     /** The order has no client order id, or one that is not remembered. */
     static final long NEW = 0;
@@ -25,8 +30,17 @@ public final class ClientOrderIdTable {
     private final ClientOrderIds[] ofAccount;
     private final int window;
     private final boolean preallocates;
+    private final TradingTables tables;
+    private final OverflowIds overflow;
 
-    ClientOrderIdTable(VenueLimits limits) {
+    /** Where each working order's id was put in its account's ring, by the order's slot. */
+    private final int[] placeOfSlot;
+
+    ClientOrderIdTable(TradingTables tables) {
+        this.tables = tables;
+        VenueLimits limits = tables.limits();
+        overflow = new OverflowIds(limits);
+        placeOfSlot = new int[limits.maxOrders()];
         window = limits.clientOrderIdWindow();
         preallocates = (long) window * limits.maxAccounts() <= PREALLOCATED_IDS;
         ofAccount = new ClientOrderIds[limits.maxAccounts() + 1];
@@ -38,24 +52,52 @@ public final class ClientOrderIdTable {
     }
 
     /** The order that the same entry made before, {@link #NEW} or {@link #CONFLICT}. */
-    long find(OrderEntry order, boolean hasRareTerms) {
+    long find(OrderEntry order, boolean hasRareTerms, long nowNs) {
         if (hasNone(order)) {
             return NEW;
         }
+        overflow.expire(nowNs);
         ClientOrderIds ids = ofAccount[order.accountId];
         int place = ids.find(order.clientOrderIdHigh, order.clientOrderIdLow);
-        if (place == ClientOrderIds.NONE) {
-            return NEW;
+        if (place != ClientOrderIds.NONE) {
+            return ids.payload(place) == payload(order, hasRareTerms) ? ids.orderId(place) : CONFLICT;
         }
-        return ids.payload(place) == payload(order, hasRareTerms) ? ids.orderId(place) : CONFLICT;
+        return overflow.mayHave(order.accountId, order.clientOrderIdLow)
+                ? overflow.find(
+                        order.accountId, order.clientOrderIdHigh, order.clientOrderIdLow, payload(order, hasRareTerms))
+                : NEW;
+    }
+
+    /** Whether the order's id can be remembered without forgetting another one too early. */
+    boolean hasRoom(OrderEntry order) {
+        return hasNone(order) || overflow.hasRoom(order.accountId) || !overflows(ofAccount[order.accountId]);
     }
 
     /** Remembers the order that a new client order id made. */
-    void remember(OrderEntry order, boolean hasRareTerms, long orderId) {
-        if (!hasNone(order)) {
-            (preallocates ? ofAccount[order.accountId] : withRoom(order.accountId))
-                    .remember(order.clientOrderIdHigh, order.clientOrderIdLow, payload(order, hasRareTerms), orderId);
+    void remember(OrderEntry order, boolean hasRareTerms, int slot, long orderId, long nowNs) {
+        if (hasNone(order)) {
+            return;
         }
+        ClientOrderIds ids = preallocates ? ofAccount[order.accountId] : withRoom(order.accountId);
+        if (overflows(ids)) {
+            ids.copyOldest(overflow, order.accountId, nowNs);
+        }
+        placeOfSlot[slot] = ids.nextPlace();
+        ids.remember(order.clientOrderIdHigh, order.clientOrderIdLow, payload(order, hasRareTerms), orderId);
+    }
+
+    /** Notes that an order has ended without a fill. A copy of it would trade at most once, so its id may go early. */
+    void markUnfilled(int accountId, int slot, long orderId) {
+        if (tables.has(ProtocolVersion.SAFE_RESENDS)) {
+            ofAccount[accountId].markUnfilled(placeOfSlot[slot], orderId);
+        }
+    }
+
+    /** Whether the ring's next id displaces one that the overflow keeps. */
+    private boolean overflows(ClientOrderIds ids) {
+        return ids.count() >= window
+                && (overflow.hasSpareRoom() || !ids.isUnfilled(ids.nextPlace()))
+                && tables.has(ProtocolVersion.SAFE_RESENDS);
     }
 
     /** Grows the account's ring before it would forget an id that is still within the window. */
@@ -107,9 +149,12 @@ public final class ClientOrderIdTable {
                 ids.writeTo(writer);
             }
         }
+        if (tables.has(ProtocolVersion.SAFE_RESENDS)) {
+            overflow.writeTo(writer);
+        }
     }
 
-    /** Reads all ids; the accounts have been opened in it. */
+    /** Reads all ids; the accounts have been opened in it, and the orders have been read. */
     public void readFrom(SnapshotReader reader) {
         reader.section("clientOrderIds");
         for (int accountId = 1; accountId < ofAccount.length; accountId++) {
@@ -119,6 +164,19 @@ public final class ClientOrderIdTable {
                     ofAccount[accountId] = new ClientOrderIds(capacityFor(count));
                 }
                 ofAccount[accountId].readFrom(reader, count);
+                restorePlaces(ofAccount[accountId]);
+            }
+        }
+        if (tables.has(ProtocolVersion.SAFE_RESENDS)) {
+            overflow.readFrom(reader);
+        }
+    }
+
+    private void restorePlaces(ClientOrderIds ids) {
+        for (int place = 0; place < Math.min(ids.count(), ids.capacity()); place++) {
+            int slot = tables.orders().orders().slotOf(ids.orderId(place));
+            if (slot != Orders.NONE) {
+                placeOfSlot[slot] = place;
             }
         }
     }

@@ -87,7 +87,32 @@ final class ClientOrderIds {
 
     /** The order that the id made. */
     long orderId(int place) {
-        return ring[(place << STRIDE_BITS) + ORDER_ID];
+        return Math.abs(ring[(place << STRIDE_BITS) + ORDER_ID]);
+    }
+
+    /** Notes that an order has ended without a fill, by negating its id, unless another order has taken its place. */
+    void markUnfilled(int place, long orderId) {
+        int field = ((place & mask) << STRIDE_BITS) + ORDER_ID;
+        if (ring[field] == orderId) {
+            ring[field] = -orderId;
+        }
+    }
+
+    /** Whether the order in this place has ended without a fill. */
+    boolean isUnfilled(int place) {
+        return ring[(place << STRIDE_BITS) + ORDER_ID] < 0;
+    }
+
+    /** The place that the next id takes. In a full ring it holds the oldest id. */
+    int nextPlace() {
+        return (int) count & mask;
+    }
+
+    /** Copies the oldest id of a full ring to the overflow. */
+    void copyOldest(OverflowIds overflow, int accountId, long nowNs) {
+        int place = nextPlace();
+        int field = place << STRIDE_BITS;
+        overflow.add(accountId, ring[field + HIGH], ring[field + LOW], payload(place), orderId(place), nowNs);
     }
 
     /** Digest of the entry that the id came with: an equal one is the same order sent again. */
@@ -97,7 +122,7 @@ final class ClientOrderIds {
 
     /** Remembers an id that {@link #find} does not know. */
     void remember(long high, long low, long payload, long orderId) {
-        int place = (int) count & mask;
+        int place = nextPlace();
         int field = place << STRIDE_BITS;
         ring[field + HIGH] = high;
         ring[field + LOW] = low;
@@ -139,7 +164,7 @@ final class ClientOrderIds {
         }
     }
 
-    private static long hash(long high, long low) {
+    static long hash(long high, long low) {
         return (high * 0x9E3779B97F4A7C15L ^ low) * 0xC2B2AE3D27D4EB4FL;
     }
 

@@ -62,7 +62,8 @@ public final class OrderIntake {
     public RejectReason enter(int senderId, OrderEntry order, long nowNs) {
         boolean hasRareTerms = order.hasRareTerms();
         RejectReason reason = checks.checkFields(order, hasRareTerms);
-        long known = reason == RejectReason.NONE ? clientOrderIds.find(order, hasRareTerms) : ClientOrderIdTable.NEW;
+        long known =
+                reason == RejectReason.NONE ? clientOrderIds.find(order, hasRareTerms, nowNs) : ClientOrderIdTable.NEW;
         isRepeated = known > 0;
         orderId = isRepeated ? known : 0;
         if (isRepeated) {
@@ -85,7 +86,7 @@ public final class OrderIntake {
             reason = sessions.admit(senderId, order);
         }
         if (reason == RejectReason.NONE) {
-            reason = rates.take(order.accountId, nowNs);
+            reason = clientOrderIds.hasRoom(order) ? rates.take(order.accountId, nowNs) : RejectReason.ORDER_RATE;
         }
         if (reason != RejectReason.NONE) {
             if (order.isAttributed()) {
@@ -173,7 +174,7 @@ public final class OrderIntake {
     private int accept(OrderEntry order, boolean hasRareTerms, long limitTicks, boolean isReserved, long nowNs) {
         int slot = table.add(order, limitTicks, nowNs);
         long acceptedId = orders.orderId(slot);
-        clientOrderIds.remember(order, hasRareTerms, acceptedId);
+        clientOrderIds.remember(order, hasRareTerms, slot, acceptedId, nowNs);
         if (isReserved) {
             clearing.reserve(order.accountId, order.instrumentId, order.side, limitTicks, order.quantityLots);
         } else {

@@ -32,8 +32,11 @@ public final class OrderRemoval {
     private final ExchangeEvents events;
     private final TouchedOrders touched;
     private final RareAttributes attributes;
+    private final ClientOrderIdTable clientOrderIds;
 
-    OrderRemoval(TradingTables tables, TouchedOrders touched, RareAttributes attributes) {
+    OrderRemoval(
+            TradingTables tables, TouchedOrders touched, RareAttributes attributes, ClientOrderIdTable clientOrderIds) {
+        this.clientOrderIds = clientOrderIds;
         this.tables = tables;
         this.touched = touched;
         this.attributes = attributes;
@@ -55,6 +58,9 @@ public final class OrderRemoval {
         long orderId = orders.orderId(slot);
         clearing.release(accountId, instrumentId, side, priceTicks, remainingLots);
         events.orderCancelled(orderId, accountId, instrumentId, side, priceTicks, remainingLots, reason);
+        if (remainingLots == orders.originalLots(slot)) {
+            clientOrderIds.markUnfilled(accountId, slot, orderId);
+        }
         table.remove(slot);
     }
 

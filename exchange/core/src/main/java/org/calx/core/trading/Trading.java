@@ -48,7 +48,7 @@ public final class Trading {
      */
     public Trading(TradingTables tables, Liveness liveness, LongUnaryOperator venueTimeNs, LongSupplier logNowNs) {
         this.tables = tables;
-        clientOrderIds = new ClientOrderIdTable(tables.limits());
+        clientOrderIds = new ClientOrderIdTable(tables);
         rates = new OrderRates(tables.accounts(), tables.limits().maxAccounts());
         touched = new TouchedOrders(tables.limits().maxInstruments());
         labels = new OrderLabels(tables);
@@ -78,7 +78,7 @@ public final class Trading {
                 tables, killSwitches, attributes, links, triggers, stopPrices, prices, implied, dailyLimits, calls);
         Refusals refusals = new Refusals(tables);
         OrderSessions sessions = new OrderSessions(liveness.sessions());
-        removal = new OrderRemoval(tables, touched, attributes);
+        removal = new OrderRemoval(tables, touched, attributes, clientOrderIds);
         massCancels = new MassCancels(tables, removal);
         image = new OrderImage(tables, attributes);
         allocations = new Allocations(tables, new ExecutableLots(tables, cuts, groups));

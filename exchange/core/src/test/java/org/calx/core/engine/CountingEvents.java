@@ -9,11 +9,13 @@ final class CountingEvents extends ExchangeEventsAdapter {
     long trades;
     long images;
     long reference;
+    RejectReason reason;
 
     @Override
     public void commandResult(
             int senderId, int epoch, long sequence, RejectReason reason, long reference, boolean duplicate) {
         this.reference = reference;
+        this.reason = reason;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Random;
 import org.calx.core.trading.OrderEntry;
 import org.calx.model.ClearingOrder.SetStressMargin;
@@ -49,6 +50,8 @@ class ExchangeAllocationTest {
                 .toArray();
         long bytes = Long.MAX_VALUE;
         for (int round = 0; round < MOST_ROUNDS && bytes >= FEW_BYTES; round++) {
+            // Each round uses the same client order ids, so those of the last one must expire.
+            venue.pass(Duration.ofMinutes(15));
             long tradesBefore = events.trades;
             long before = threads.getCurrentThreadAllocatedBytes();
             run(choices);

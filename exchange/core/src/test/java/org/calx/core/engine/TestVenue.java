@@ -2,6 +2,7 @@ package org.calx.core.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.List;
 import org.calx.core.event.ExchangeEvents;
 import org.calx.core.margin.Backlog;
@@ -41,7 +42,7 @@ final class TestVenue {
     final EventLog log = new EventLog();
     final CommandHeader header = new CommandHeader();
     final OrderEntry order = new OrderEntry();
-    final Exchange exchange;
+    Exchange exchange;
     private long sequence;
     private long nowNs = 1_000;
     private String[] lastResult;
@@ -155,6 +156,10 @@ final class TestVenue {
         losses[10] = -lossMicros;
         losses[12] = lossMicros;
         return losses;
+    }
+
+    void pass(Duration time) {
+        nowNs += time.toNanos();
     }
 
     /** The header of the operator's next command. */

@@ -5,6 +5,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.ExchangeCommands;
@@ -17,13 +18,16 @@ import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
 import org.calx.fix.message.Tag;
 import org.calx.fix.store.Row;
+import org.calx.gateway.internal.order.Deadlines;
 import org.calx.gateway.internal.order.OrderMeaning;
 import org.calx.gateway.internal.order.TrailingStops;
 import org.calx.model.PositionEffect;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
+import org.calx.model.internal.Resends;
 import org.calx.support.internal.fix.Verdict;
 import org.calx.view.InstrumentView;
+import quickfix.field.OrigSendingTime;
 
 /** NewOrderSingle and NewOrderMultileg. */
 final class NewOrders implements Handler {
@@ -34,6 +38,9 @@ final class NewOrders implements Handler {
 
     private static final String EXECUTOR_ROLE = "12";
     private static final String BROKER_ROLE = "26";
+
+    /** Leaves the rest of the exchange's window for the repeat's way there. */
+    private static final long MAX_REPEAT_AGE_NS = Resends.WINDOW_NS - TimeUnit.MINUTES.toNanos(5);
 
     private final Desk desk;
     private final MessageDigest sha256;
@@ -79,7 +86,21 @@ final class NewOrders implements Handler {
         return EncodedCommand.order(
                 TrailingStops.beginsAtMarket(order) ? TrailingStops.fromMarket(order, instrument) : order,
                 effect(meaning.effect),
-                reader.deadlineLogNs(desk.mirror()));
+                isTooOldToCheck(request) ? Deadlines.PASSED_NS : reader.deadlineLogNs(desk.mirror()));
+    }
+
+    /** Whether the exchange may have forgotten the first copy of a repeat. It may then find that order, but enter none. */
+    private boolean isTooOldToCheck(Request request) {
+        if (!request.message().mayBeRepeat()
+                || desk.mirror().venue().protocolVersion() < ProtocolVersion.SAFE_RESENDS.number()) {
+            return false;
+        }
+        Fields header = new Fields(request.message().getHeader());
+        long firstSentNs = request.body().timestampNs(Tag.TRANSACT_TIME);
+        if (header.has(OrigSendingTime.FIELD) && !header.flag(Tag.POSS_RESEND)) {
+            firstSentNs = Math.max(firstSentNs, header.timestampNs(OrigSendingTime.FIELD));
+        }
+        return firstSentNs < header.timestampNs(Tag.SENDING_TIME) - MAX_REPEAT_AGE_NS;
     }
 
     /** An older venue gets O as a plain order and C as a reduce-only one. */
@@ -151,6 +172,12 @@ final class NewOrders implements Handler {
 
     @Override
     public void reject(Request request, Rejection rejection) {
+        if (rejection.is(RejectReason.DEADLINE_PASSED) && isTooOldToCheck(request)) {
+            String text =
+                    "the repeat is too old to check, and was not entered; request your trades to see whether the first order traded";
+            reject(request, new Rejection(RejectReason.DEADLINE_PASSED, text), null);
+            return;
+        }
         // A repeat that is over the rate limit must not look as if its order had been rejected.
         boolean isDuplicate = rejection.is(RejectReason.DUPLICATE_CLIENT_ORDER_ID)
                 || request.message().mayBeRepeat();

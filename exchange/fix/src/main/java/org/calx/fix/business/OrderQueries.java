@@ -24,7 +24,9 @@ final class OrderQueries {
                 ? Reports.status(request.session(), order, desk.nowNs())
                 : Reports.withoutOrder(request, 'I', Reports.STATUS_EXEC_ID)
                         .set(Tag.ORD_REJ_REASON, 5)
-                        .set(Tag.TEXT, "UNKNOWN_ORDER: there is no such order");
+                        .set(
+                                Tag.TEXT,
+                                "UNKNOWN_ORDER: this gateway does not know it; it may have been entered elsewhere or long ago");
         request.send(report.echo(request.body(), Tag.ORD_STATUS_REQ_ID));
     }
 

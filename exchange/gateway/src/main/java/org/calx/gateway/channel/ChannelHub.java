@@ -23,6 +23,7 @@ import tools.jackson.databind.JsonNode;
 /** All channels and who listens to them. Used on the exchange loop's thread alone. */
 public final class ChannelHub implements ChangeListener {
     private static final String USER_PREFIX = "user.";
+    private static final Topic.Stage[] STAGES = Topic.Stage.values();
     /** A market maker follows every option that it quotes, so a key that may trade gets more channels. */
     private static final int TRADER_CHANNELS = 5_000;
 
@@ -100,6 +101,7 @@ public final class ChannelHub implements ChangeListener {
 
     /** Starts what a connection has subscribed to. */
     public void begin(Subscriber subscriber) {
+        publishDue(Interval.RAW);
         if (!subscriber.isOpen()) {
             unsubscribeAll(subscriber);
             return;
@@ -198,6 +200,7 @@ public final class ChannelHub implements ChangeListener {
     }
 
     private void leave(Subscriber subscriber, Subscription subscription) {
+        publishDue(Interval.RAW);
         Topic topic = topics.get(subscription.key);
         if (subscription.begun && topic.remove(subscriber)) {
             topics.remove(subscription.key);
@@ -207,13 +210,14 @@ public final class ChannelHub implements ChangeListener {
 
     @Override
     public void onChanges(Changes changes) {
+        publishDue(Interval.RAW);
         List<TopicIndex.Entry> concerned = topics.concernedBy(changes);
         for (int i = 0; i < concerned.size(); i++) {
             Topic topic = concerned.get(i).topic;
             if (!topic.accept(changes)) {
                 continue;
             }
-            if (topic.interval() == Interval.RAW) {
+            if (topic.interval() == Interval.RAW && topic.stage() == Topic.Stage.BEFORE_ANSWER) {
                 topic.publish();
             } else {
                 due.get(topic.interval()).add(topic);
@@ -221,8 +225,9 @@ public final class ChannelHub implements ChangeListener {
         }
     }
 
-    /** Tells what the channels with an interval have gathered, if their time has come. */
+    /** Emits what has waited for the last command's answer, and what the channels whose interval is over have gathered. */
     public void tick() {
+        publishDue(Interval.RAW);
         flush(Interval.MS_100);
         flush(Interval.AGGREGATED);
     }
@@ -233,11 +238,22 @@ public final class ChannelHub implements ChangeListener {
             return;
         }
         flushedNs.put(interval, now);
+        publishDue(interval);
+    }
+
+    private void publishDue(Interval interval) {
         Set<Topic> topicsDue = due.get(interval);
-        if (!topicsDue.isEmpty()) {
-            topicsDue.forEach(Topic::publish);
-            topicsDue.clear();
+        if (topicsDue.isEmpty()) {
+            return;
         }
+        for (Topic.Stage stage : STAGES) {
+            for (Topic topic : topicsDue) {
+                if (topic.stage() == stage) {
+                    topic.publish();
+                }
+            }
+        }
+        topicsDue.clear();
     }
 
     private static final class Subscription {

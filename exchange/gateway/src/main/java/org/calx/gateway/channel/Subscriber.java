@@ -6,6 +6,9 @@ public interface Subscriber {
     /** Queues a message; a connection that cannot take it is closed. Never blocks. */
     void send(Frame message);
 
+    /** Keeps the account's notifications from overtaking the answer to the order that the calling thread begins. */
+    default void holdUpdates() {}
+
     /** Asks for heartbeats so often, or for none with 0. */
     void setHeartbeat(int seconds);
 

@@ -23,6 +23,15 @@ abstract class Topic {
     private List<Object> subjects = List.of(TopicIndex.ANY_COMMAND);
     private Predicate<Changes> precondition = _ -> true;
 
+    private Stage stage = Stage.BEFORE_ANSWER;
+
+    /** When a command's messages go out. A client must know an order before its fills, and those before its end. */
+    enum Stage {
+        BEFORE_ANSWER,
+        FILLS,
+        UPDATES
+    }
+
     Topic(String channel, Interval interval) {
         this.channel = channel;
         this.interval = interval;
@@ -44,6 +53,16 @@ abstract class Topic {
     final Topic onlyIf(Predicate<Changes> test) {
         precondition = test;
         return this;
+    }
+
+    /** Moves its messages behind the command's answer. It must have taken them in {@link #accept}. */
+    final Topic at(Stage newStage) {
+        stage = newStage;
+        return this;
+    }
+
+    final Stage stage() {
+        return stage;
     }
 
     final List<Object> subjects() {

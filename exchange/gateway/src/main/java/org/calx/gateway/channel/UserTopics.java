@@ -62,15 +62,18 @@ final class UserTopics {
         }
         return switch (parts[1]) {
             case "orders" ->
-                Optional.of(
-                        orders(channel, interval.get(), account, wanted.get()).about(account));
+                Optional.of(orders(channel, interval.get(), account, wanted.get())
+                        .at(Topic.Stage.UPDATES)
+                        .about(account));
             case "trades" ->
                 Optional.of(trades(channel, interval.get(), account, wanted.get())
+                        .at(Topic.Stage.FILLS)
                         .onlyIf(changes -> !changes.userTrades().isEmpty())
                         .about(account));
             case "changes" ->
-                Optional.of(
-                        changes(channel, interval.get(), account, wanted.get()).about(account));
+                Optional.of(changes(channel, interval.get(), account, wanted.get())
+                        .at(Topic.Stage.UPDATES)
+                        .about(account));
             default -> Optional.empty();
         };
     }

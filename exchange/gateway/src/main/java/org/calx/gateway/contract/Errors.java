@@ -30,6 +30,7 @@ final class Errors {
 
     static final ApiError[] NEW_ORDER = preTradeAnd(
             ErrorCode.NOT_FOUND,
+            ErrorCode.HISTORY_UNAVAILABLE,
             RejectReason.INSTRUMENT_EXPIRED,
             RejectReason.KILL_SWITCH,
             RejectReason.TIME_IN_FORCE_NOT_ALLOWED,

@@ -123,7 +123,7 @@ final class TradingApi {
             MethodSpec.query("private/get_order_state", Access.READ, "Returns one order.")
                     .params(ByOrder.class)
                     .returns(Order.class)
-                    .errors(Errors.of(ErrorCode.ORDER_NOT_FOUND)),
+                    .errors(Errors.of(ErrorCode.ORDER_NOT_FOUND, ErrorCode.HISTORY_UNAVAILABLE)),
             MethodSpec.query(
                             "private/get_order_history_by_currency",
                             Access.READ,
@@ -166,7 +166,7 @@ final class TradingApi {
             MethodSpec.query("private/get_user_trades_by_order", Access.READ, "Lists up to 1,000 trades of an order.")
                     .params(TradesByOrder.class)
                     .returnsList(UserTrade.class)
-                    .errors(Errors.of(ErrorCode.ORDER_NOT_FOUND)),
+                    .errors(Errors.of(ErrorCode.ORDER_NOT_FOUND, ErrorCode.HISTORY_UNAVAILABLE)),
             MethodSpec.command(
                             "private/calx.resolve_order",
                             Access.TRADE,
@@ -174,7 +174,7 @@ final class TradingApi {
                                     + " command.")
                     .params(ByClientOrderId.class)
                     .returns(Order.class)
-                    .errors(Errors.of(ErrorCode.ORDER_NOT_FOUND)),
+                    .errors(Errors.of(ErrorCode.ORDER_NOT_FOUND, ErrorCode.HISTORY_UNAVAILABLE)),
             MethodSpec.query(
                             "private/calx.get_changes",
                             Access.READ,

@@ -18,7 +18,8 @@ public record HistoryQuery(
         Optional<String> kind,
 
         @Field(
-                value = "For settlements their type; for transactions a word as in `private/get_transaction_log`.",
+                value = "For settlements their type; for transactions a word as in `private/get_transaction_log`;"
+                        + " for orders `client_order_id=ID` or `label=LABEL`, which finds the newest.",
                 max = 128)
         Optional<String> query,
 

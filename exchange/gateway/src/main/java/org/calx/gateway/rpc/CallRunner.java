@@ -41,6 +41,9 @@ final class CallRunner {
 
     /** @throws RpcException if the call is rejected before it begins */
     CompletableFuture<Answer> handle(Method method, Call call, Envelope envelope) {
+        if (OwnWrites.isTrading(method) && call.session().connection() != null) {
+            call.session().connection().holdUpdates();
+        }
         // A service's answer is not waited for, or a slow service would delay the connection's next order.
         return method.weight() == Method.Weight.QUERY && !(method.handler() instanceof ForwardedMethod)
                 ? ask(method, call, envelope)

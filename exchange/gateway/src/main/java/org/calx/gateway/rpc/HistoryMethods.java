@@ -82,10 +82,11 @@ public final class HistoryMethods {
                                             .toList()
                                             .reversed()))
                             .exceptionallyCompose(_ -> run(memory, call)));
-            lookUp("private/get_order_state", params -> HistoryRequests.of("orders")
-                    .put("order_id", params.orderId()));
-            lookUp("public/get_instrument", params -> byName(HistoryRequests.of("instruments"), params));
+            methods.wrap("public/get_instrument", memory -> call -> instrument(memory, call));
         }
+        lookUpOrders("private/get_order_state", "order_id");
+        lookUpOrders("private/calx.resolve_order", "client_order_id");
+        lookUpOrders("private/get_order_state_by_label", "label");
     }
 
     private void byInstruments(
@@ -134,29 +135,73 @@ public final class HistoryMethods {
         });
     }
 
-    /** One order or instrument: from memory, which is always current, and from the records if memory no longer has it. */
-    private void lookUp(String name, Function<Params, ObjectNode> request) {
+    /** One instrument: from memory, which is always current, and from the records if memory no longer has it. */
+    private CompletionStage<JsonNode> instrument(Method.Handler memory, Call call) {
+        return either(run(memory, call), (result, unknown) -> {
+            if (!is(unknown, ErrorCode.NOT_FOUND)) {
+                return outcome(result, unknown);
+            }
+            ObjectNode query = byName(HistoryRequests.of("instruments"), call.params());
+            return either(ask(call, false, query), (page, error) -> {
+                if (isDown(error)) {
+                    return failedFuture(cannotKnow());
+                }
+                return error != null || page.get(ROWS).isEmpty()
+                        ? failedFuture(unknown)
+                        : completedFuture(page.get(ROWS).get(0));
+            });
+        });
+    }
+
+    /**
+     * Lets a search for orders find none only if memory or the records have the account's whole history.
+     *
+     * @param field the parameter, and the field of an order, by which the method searches
+     */
+    private void lookUpOrders(String name, String field) {
         methods.wrap(
                 name,
-                memory -> call -> either(run(memory, call), (result, unknown) -> {
-                    if (unknown == null) {
-                        return completedFuture(result);
+                memory -> call -> either(run(memory, call), (result, failure) -> {
+                    boolean isEmptyList = failure == null && result.isArray() && result.isEmpty();
+                    if (!isEmptyList && !is(failure, ErrorCode.ORDER_NOT_FOUND)) {
+                        return outcome(result, failure);
                     }
-                    if (!is(unknown, ErrorCode.NOT_FOUND) && !is(unknown, ErrorCode.ORDER_NOT_FOUND)) {
-                        return failedFuture(unknown);
-                    }
-                    return either(
-                            ask(call, name.startsWith("private/"), request.apply(call.params())), (page, error) -> {
-                                if (error != null && isDown(error)) {
-                                    return failedFuture(new RpcException(
-                                            ErrorCode.HISTORY_UNAVAILABLE,
-                                            "the gateway does not know it, and records are unavailable now"));
-                                }
-                                return error != null || page.get(ROWS).isEmpty()
-                                        ? failedFuture(unknown)
-                                        : completedFuture(page.get(ROWS).get(0));
-                            });
+                    return forgottenOrders(call, field)
+                            .thenCompose(rows -> rows.isEmpty()
+                                    ? outcome(result, failure)
+                                    : completedFuture(isEmptyList ? rows : rows.get(0)));
                 }));
+    }
+
+    /** Returns a list with the newest matching order that memory lacks, or an empty one if there has been none. */
+    private CompletionStage<JsonNode> forgottenOrders(Call call, String field) {
+        ObjectNode query = HistoryRequests.ordersWith(field, call.params());
+        CompletionStage<JsonNode> none = ifComplete(call, true, query, Json.array(), "this venue keeps no records");
+        if (records == null) {
+            return none;
+        }
+        return none.exceptionallyCompose(_ -> either(ask(call, true, query), (page, error) -> {
+            if (error != null || query.has("query") && !allHave(page.get(ROWS), field, call.params())) {
+                return failedFuture(cannotKnow());
+            }
+            return completedFuture(withGap(page.get(ROWS), page));
+        }));
+    }
+
+    /** Records of an earlier release ignore the filter, and still run during an upgrade. */
+    private static boolean allHave(JsonNode orders, String field, Params params) {
+        String wanted = params.textOr(field, "");
+        return orders.valueStream()
+                .allMatch(order -> wanted.equals(order.path(field).asString("")));
+    }
+
+    private static RpcException cannotKnow() {
+        return new RpcException(
+                ErrorCode.HISTORY_UNAVAILABLE, "the gateway does not know it, and records are unavailable now");
+    }
+
+    private static CompletionStage<JsonNode> outcome(JsonNode result, Throwable failure) {
+        return failure == null ? completedFuture(result) : failedFuture(failure);
     }
 
     /** Asks for an answer that includes all that this gateway has seen, so a caller reads its own writes. */

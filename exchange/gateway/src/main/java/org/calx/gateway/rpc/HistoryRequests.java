@@ -22,6 +22,15 @@ final class HistoryRequests {
                 .put("include_unfilled", params.flag("include_unfilled", false));
     }
 
+    /** The newest order whose {@code order_id}, {@code client_order_id} or {@code label} is that parameter. */
+    static ObjectNode ordersWith(String field, Params params) {
+        if ("order_id".equals(field)) {
+            return of("orders").put(field, params.orderId());
+        }
+        ObjectNode query = of("orders").put("query", field + "=" + params.textOr(field, ""));
+        return byCurrency(query, params);
+    }
+
     static ObjectNode transactions(Params params) {
         ObjectNode query = continued("transactions", Continuation.of(params, RecordMethods.DEFAULT_TRANSACTIONS));
         return bound(query, params, "start_timestamp", "end_timestamp")

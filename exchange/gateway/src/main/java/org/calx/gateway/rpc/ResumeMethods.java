@@ -46,7 +46,7 @@ final class ResumeMethods {
                         .orElseThrow(() -> RpcException.ofParam(
                                 ErrorCode.ORDER_NOT_FOUND,
                                 "client_order_id",
-                                "no order with this id has been entered, as far as this gateway remembers"))));
+                                "no order with this id has been entered"))));
     }
 
     private CompletionStage<ObjectNode> changes(Call call) {

@@ -46,6 +46,15 @@ public final class RpcException extends RuntimeException {
         return new RpcException(ErrorCode.BUSY.code(), ErrorCode.BUSY.symbol(), data);
     }
 
+    /** A repeated order was entered before under this order id, and neither memory nor the records can show it. */
+    static RpcException enteredBefore(long orderId) {
+        RpcException error = new RpcException(
+                ErrorCode.HISTORY_UNAVAILABLE,
+                "the order was entered before and has ended; its details are unavailable now");
+        error.data.put("order_id", Long.toString(orderId));
+        return error;
+    }
+
     /** A parameter that is missing or not understood. */
     public static RpcException invalid(String param, String reason) {
         return ofParam(ErrorCode.INVALID_PARAMS, param, reason);

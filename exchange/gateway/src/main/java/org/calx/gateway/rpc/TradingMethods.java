@@ -45,6 +45,8 @@ final class TradingMethods {
     /** Terms with only an origin, which spare an order one copy. They are immutable, so threads share them without a lock. */
     private final OrderTerms[] recentOrigins = new OrderTerms[ORIGIN_SLOTS];
 
+    private MethodRegistry registry;
+
     TradingMethods(RpcContext context) {
         this.context = context;
         commands = new OrderCommands(context);
@@ -52,6 +54,7 @@ final class TradingMethods {
     }
 
     void register(MethodRegistry methods) {
+        registry = methods;
         methods.bind("private/buy", call -> enter(call, Side.BUY))
                 .bind("private/sell", call -> enter(call, Side.SELL))
                 .bind("private/edit", this::edit)
@@ -354,12 +357,15 @@ final class TradingMethods {
     private record Amendment(int instrumentId, long priceTicks, long lots, boolean postOnly, long validUntilNs) {}
 
     private CompletionStage<JsonNode> answer(Call call, CommandOutcome outcome) {
-        return context.loop().isCurrentThread()
-                ? CompletableFuture.completedFuture(result(call, outcome))
-                : context.loop().ask(() -> result(call, outcome));
-    }
-
-    private JsonNode result(Call call, CommandOutcome outcome) {
-        return OrderAnswers.withTrades(call, commands.order(call, outcome.reference()), outcome.eventSequence());
+        if (!context.loop().isCurrentThread()) {
+            return context.loop().ask(() -> answer(call, outcome)).thenCompose(result -> result);
+        }
+        OrderView order = context.mirror()
+                .orders()
+                .find(call.identity().accountId(), outcome.reference())
+                .orElse(null);
+        return order == null
+                ? RepeatedOrders.answer(registry, call, outcome.reference())
+                : CompletableFuture.completedFuture(OrderAnswers.withTrades(call, order, outcome.eventSequence()));
     }
 }

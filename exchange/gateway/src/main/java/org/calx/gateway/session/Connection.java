@@ -203,8 +203,13 @@ public final class Connection implements Subscriber {
         if (!loop.isCurrentThread()) {
             loop.post(() -> send(message));
         } else if (!requests.isEnding()) {
-            outbound.send(message, message.isPrivate());
+            requests.sendNotification(message);
         }
+    }
+
+    @Override
+    public void holdUpdates() {
+        requests.holdUpdates();
     }
 
     @Override

@@ -2,6 +2,8 @@ package org.calx.gateway.session;
 
 import io.helidon.websocket.WsCloseCodes;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -34,6 +36,8 @@ final class Requests {
     private final Inbound inbound;
     private final Outbound outbound;
     private final Consumer<StringBuilder> orderAnswers = this::answerOrder;
+    private final Queue<Frame> heldUpdates = new ArrayDeque<>(0);
+    private volatile boolean holdsUpdates;
     private int unanswered;
     private int waitedMs;
     private Thread worker;
@@ -82,6 +86,7 @@ final class Requests {
                     .exceptionally(this::fail);
             Runnable next = () -> {
                 worker = null;
+                releaseUpdates();
                 onBegun.run();
             };
             if (answered.isDone()) {
@@ -109,6 +114,32 @@ final class Requests {
             send.run();
         } else {
             loop.post(send);
+        }
+    }
+
+    /**
+     * Holds private notifications until the worker that calls this has begun its order. The exchange may be done before that,
+     * and the answer then reaches the loop later than the fills.
+     */
+    void holdUpdates() {
+        holdsUpdates = true;
+    }
+
+    void sendNotification(Frame message) {
+        if (holdsUpdates && message.isPrivate()) {
+            heldUpdates.add(message);
+            if (heldUpdates.size() >= limits.maxQueuedMessages()) {
+                releaseUpdates();
+            }
+        } else {
+            outbound.send(message, message.isPrivate());
+        }
+    }
+
+    private void releaseUpdates() {
+        holdsUpdates = false;
+        while (!heldUpdates.isEmpty()) {
+            outbound.send(heldUpdates.remove(), true);
         }
     }
 

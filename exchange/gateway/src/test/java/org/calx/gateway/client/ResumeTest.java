@@ -31,8 +31,16 @@ class ResumeTest {
         JsonNode placed = before.result("private/buy", RESTING).get("order");
         JsonNode found = after.result("private/calx.resolve_order", "{\"client_order_id\":\"mine-1\"}");
         assertThat(found).isEqualTo(placed);
-        JsonNode error = after.error("private/calx.resolve_order", "{\"client_order_id\":\"mine-2\"}");
-        assertThat(error.get("message").asString()).isEqualTo("order_not_found");
+        String never = "{\"client_order_id\":\"mine-2\"}";
+        assertThat(before.error("private/calx.resolve_order", never)
+                        .get("message")
+                        .asString())
+                .isEqualTo("order_not_found");
+        assertThat(after.error("private/calx.resolve_order", never)
+                        .get("message")
+                        .asString())
+                .as("a gateway that began later, without records")
+                .isEqualTo("history_unavailable");
     }
 
     @Test

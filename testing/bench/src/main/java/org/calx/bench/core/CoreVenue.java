@@ -41,7 +41,9 @@ public final class CoreVenue {
     static final int DAY = 20_788;
     private static final int UNITS_PER_LOT = 730;
     private static final long DEPOSIT_MICROS = 1_000_000_000_000_000L;
-    private static final long NANOS_PER_COMMAND = 1_000;
+
+    /** At this pace of log time, client order ids expire before they fill their table. */
+    private static final long NANOS_PER_COMMAND = 1_000_000;
 
     private final EventRing events = new EventRing();
     private final Exchange exchange = new Exchange(events);

@@ -10,7 +10,8 @@ public final class Deadlines {
     /** The deadline for the exchange of a request that states none. */
     public static final long NONE = 0;
 
-    private static final long PASSED_NS = 1;
+    /** A log time that is always in the past. */
+    public static final long PASSED_NS = 1;
 
     /** Keeps the sum with log time from overflowing. */
     private static final long MAX_REMAINING_NS = TimeUnit.DAYS.toNanos(365);

@@ -15,6 +15,9 @@ final class ModelAccount {
     /** The order that a client order id has made. */
     record Used(OrderRequest order, long orderId) {}
 
+    /** An id that is remembered until a log time. */
+    record Earlier(Used used, long untilNs) {}
+
     final int accountId;
     Rating rating = Rating.A;
     final Map<Integer, Integer> feeTiers = new TreeMap<>();
@@ -29,8 +32,23 @@ final class ModelAccount {
 
     final LinkedHashMap<String, Used> clientOrderIds = new LinkedHashMap<>();
 
+    /** Ids that are no longer among the last ones. No run has enough of them to reach the exchange's capacity. */
+    final LinkedHashMap<String, Earlier> earlierIds = new LinkedHashMap<>();
+
     ModelAccount(int accountId) {
         this.accountId = accountId;
+    }
+
+    /** Returns the order that an id stands for at this time, or null. */
+    Used used(String clientOrderId, long nowNs) {
+        Earlier earlier = earlierIds.get(clientOrderId);
+        return earlier != null && nowNs < earlier.untilNs() ? earlier.used() : clientOrderIds.get(clientOrderId);
+    }
+
+    /** Takes the oldest id out of the last ones, and remembers it until a log time. */
+    void displaceOldestId(long untilNs) {
+        Used oldest = clientOrderIds.pollFirstEntry().getValue();
+        earlierIds.put(oldest.order().clientOrderId(), new Earlier(oldest, untilNs));
     }
 
     /** Its rating, and no limits of its own. */

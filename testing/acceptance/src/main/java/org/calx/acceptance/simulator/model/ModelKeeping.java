@@ -27,6 +27,8 @@ final class ModelKeeping {
     private static final int VERSION_OF_DEFAULTER_PAYS_FIRST = 12;
     private static final int VERSION_OF_THIN_VENUE = 13;
     private static final int VERSION_OF_KEPT_PROMISES = 14;
+    private static final int VERSION_OF_SAFE_RESENDS = 15;
+    private static final long RESEND_WINDOW_NS = 900_000_000_000L;
     private static final int VERSION_OF_LASTING_HALTS = 3;
     private static final int VERSION_OF_ORDER_TERMS = 5;
     private static final long MOST_NS = 7L * 24 * 3_600 * 1_000_000_000;
@@ -129,6 +131,7 @@ final class ModelKeeping {
             return RejectReason.NOT_NEXT_PROTOCOL_VERSION;
         }
         version = next;
+        state.resendWindowNs = version >= VERSION_OF_SAFE_RESENDS ? RESEND_WINDOW_NS : 0;
         state.gains.areTracked = version >= VERSION_OF_THIN_VENUE;
         state.isThinVenue = version >= VERSION_OF_THIN_VENUE;
         state.keepsPromises = version >= VERSION_OF_KEPT_PROMISES;

@@ -41,6 +41,9 @@ final class ModelState {
     /** Whether the rules of protocol version 13 apply. */
     boolean isThinVenue;
 
+    /** How long a client order id outlasts its place among the last ones. */
+    long resendWindowNs;
+
     /** Whether the rules of protocol version 14 apply. */
     boolean keepsPromises;
 

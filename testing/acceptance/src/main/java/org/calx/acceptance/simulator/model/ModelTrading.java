@@ -59,7 +59,7 @@ final class ModelTrading {
             return ModelAnswer.refused(reason);
         }
         ModelAccount account = state.accounts.get(order.accountId());
-        ModelAccount.Used used = account.clientOrderIds.get(order.clientOrderId());
+        ModelAccount.Used used = account.used(order.clientOrderId(), state.nowNs);
         if (used != null && used.order().equals(order)) {
             return ModelAnswer.repeated(used.orderId());
         }
@@ -237,7 +237,7 @@ final class ModelTrading {
         if (!order.clientOrderId().isEmpty()) {
             account.clientOrderIds.put(order.clientOrderId(), new ModelAccount.Used(order, entered.orderId));
             if (account.clientOrderIds.size() > state.limits.clientOrderIdWindow()) {
-                account.clientOrderIds.pollFirstEntry();
+                account.displaceOldestId(state.nowNs + state.resendWindowNs);
             }
         }
         state.say(new ExchangeEvent.OrderAccepted(

@@ -17,6 +17,7 @@ public final class RpcQueries {
     public static final String ANY = "any";
 
     private static final int PAGE = 1_000;
+    private static final int HISTORY_UNAVAILABLE = 29_001;
     private final RpcSocket socket;
     private final boolean isLegacy;
 
@@ -38,11 +39,12 @@ public final class RpcQueries {
         return list("private/get_open_orders", Map.of(), OwnOrder::new);
     }
 
-    /** An order of {@link RpcOrders#placeOnce}, unless the gateway does not know it. */
+    /** An order of {@link RpcOrders#placeOnce}. If the venue cannot show it, it is not open, and only the account's trades say whether it traded. */
     public CompletableFuture<Optional<OwnOrder>> resolve(String label) {
         return socket.call("private/calx.resolve_order", Map.of("client_order_id", label))
                 .thenApply(row -> Optional.of(new OwnOrder(row)))
                 .exceptionallyCompose(error -> RpcException.of(error).isOrderGone()
+                                || RpcException.of(error).code() == HISTORY_UNAVAILABLE
                         ? CompletableFuture.completedFuture(Optional.empty())
                         : CompletableFuture.failedFuture(error));
     }

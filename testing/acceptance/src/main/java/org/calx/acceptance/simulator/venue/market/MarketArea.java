@@ -39,6 +39,7 @@ public final class MarketArea implements Area {
     public List<Action> actions() {
         return Stream.of(
                         new Traders(board).actions(),
+                        new Resenders(board).actions(),
                         new PrivateDeals(board).actions(),
                         new Speculators(board).actions(),
                         new PriceSetters(board, finance).actions(),
@@ -66,6 +67,7 @@ public final class MarketArea implements Area {
                 house.check(world),
                 maker.onRestore(world),
                 new MarkWatch(world, board),
+                new SingleExecutions(world),
                 new TradeArithmetic(world, board),
                 new FinanceAudit(world),
                 new DefaultDesk(world, board));
