@@ -81,7 +81,7 @@ abstract class FollowedVenue {
                 DAY + 1);
     }
 
-    private static VenueNews.Risk risk(long... dollars) {
+    static VenueNews.Risk risk(long... dollars) {
         return new VenueNews.Risk(
                 LongStream.of(dollars).mapToObj(loss -> loss * Desk.DOLLAR).toList(), 40 * Desk.DOLLAR, 0);
     }

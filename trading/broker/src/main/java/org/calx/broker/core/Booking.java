@@ -1,5 +1,6 @@
 package org.calx.broker.core;
 
+import java.util.Objects;
 import org.calx.broker.client.Confirmation;
 import org.calx.broker.client.Execution;
 import org.calx.broker.client.Instrument;
@@ -57,6 +58,24 @@ final class Booking {
                 fee));
     }
 
+    /** Reports a spread's fill once both of its legs have been booked. It moves no money. */
+    void fillSpread(Child child) {
+        Child first = child.legs.getFirst();
+        Child second = child.legs.getLast();
+        long lots = first.filledLots / first.parent.ratio - child.filledLots;
+        if (lots <= child.openLots()
+                && first.filledLots * second.parent.ratio == second.filledLots * first.parent.ratio) {
+            long valueMicros = first.valueMicros - second.valueMicros - child.valueMicros;
+            child.filledLots += lots;
+            child.valueMicros += valueMicros;
+            fillParent(
+                    child.parent,
+                    child.listing.route.name(),
+                    lots,
+                    Amounts.averagePrice(child.parent.market.instrument(), lots, valueMicros));
+        }
+    }
+
     /** Fills lots of an order against the house, which changes no position at a venue. */
     void fillFromHouse(Parent parent, long lots, long priceMicros) {
         Instrument instrument = parent.market.instrument();
@@ -99,10 +118,10 @@ final class Booking {
                         reference,
                         instrument.currency(),
                         Amounts.value(instrument, lots, markup));
-        if (!parent.isAllocated()) {
+        if (!parent.isAllocated() && parent.legs.isEmpty()) {
             book(parent, parent.client, lots, value, commission);
         }
-        if (parent.filledLots == parent.lots && parent.replacement == null) {
+        if (parent.filledLots == parent.lots && Objects.requireNonNullElse(parent.spread, parent).replacement == null) {
             parent.end = Parent.Snapshot.of(parent.market, state.nowNs);
         }
         emit(parent, Execution.Type.FILL, venue, lots, price);
@@ -151,9 +170,16 @@ final class Booking {
 
     private void retire(Parent parent) {
         parent.market.open.remove(parent);
+        parent.market.overtaking.remove(parent);
+        for (Parent leg : parent.legs) {
+            if (leg.market.open.contains(leg)) {
+                leg.stop(parent.cancelReason);
+                finish(leg);
+            }
+        }
         state.oddLots.onEnded(parent);
         parent.owners.forEach(owner -> owner.open.remove(parent));
-        if (parent.netLots() == 0) {
+        if (parent.netLots() == 0 || !parent.legs.isEmpty()) {
             return;
         }
         Instrument instrument = parent.market.instrument();

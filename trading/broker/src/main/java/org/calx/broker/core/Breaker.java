@@ -114,11 +114,11 @@ final class Breaker {
         return true;
     }
 
-    /** Whether a venue's price is positive and small enough to compute with. */
+    /** Whether a venue's price is positive or a spread's, and small enough to compute with. */
     static boolean isPrice(Listing listing, long venueMicros) {
         double factor = Math.max(1, (double) listing.conversion.numerator() / listing.conversion.denominator());
-        return venueMicros > 0
-                && factor * venueMicros * listing.market.instrument().unitsPerLot() <= MAX_LOT_VALUE_MICROS;
+        return (venueMicros > 0 || listing.market.isSpread)
+                && Math.abs(factor * venueMicros) * listing.market.instrument().unitsPerLot() <= MAX_LOT_VALUE_MICROS;
     }
 
     private void judge(Listing listing) {

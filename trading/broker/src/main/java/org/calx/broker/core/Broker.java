@@ -203,6 +203,7 @@ public final class Broker {
     private void work(Child child) {
         if (child != null) {
             router.work(child.parent);
+            List.copyOf(child.parent.market.overtaking).forEach(router::work);
         }
     }
 
@@ -252,7 +253,7 @@ public final class Broker {
                                         new Input.Extended(changes.save(saved)),
                                         new Input.Extended(changes.saveClients()),
                                         new Input.Extended(changes.saveBank())),
-                                changes.saveStresses())
+                                changes.saveNews())
                         .toList())
                 .orElse(List.of());
     }

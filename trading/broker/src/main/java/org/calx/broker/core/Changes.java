@@ -54,6 +54,7 @@ final class Changes {
             }
             case Change.Policy policy -> state.laterPolicy = policy;
             case Change.ExitRules rules -> state.exitRules = rules;
+            case Change.IndependentOrders _ -> state.hasIndependentOrders = true;
             case Change.SetFullName named -> setFullName(named.client(), named.fullName());
             case Change.RestoreClients saved -> restore(saved);
             case Change.News news -> onNews(state.route(news.venue()), news.news());
@@ -96,6 +97,11 @@ final class Changes {
                 route.stresses.values().removeIf(VenueNews.Stress.NONE::equals);
                 route.stresses.keySet().retainAll(route.series.keySet());
             }
+            case VenueNews.Composed composed -> route.parts.putAll(composed.parts());
+            case VenueNews.Rejected rejected ->
+                route.live.stream()
+                        .filter(child -> child.order.id() == rejected.childId())
+                        .forEach(child -> child.cause = rejected.cause());
             case VenueNews.Cover cover -> route.cover = cover;
             case VenueNews.DefaultFund fund -> route.fund = fund;
             case VenueNews.Unchanged _ -> {
@@ -109,6 +115,9 @@ final class Changes {
                 if (route.listings.get(reopened.symbol()) instanceof Listing listing) {
                     listing.rejectedUntilNs = 0;
                     listing.rejectPauseNs = 0;
+                    if (state.hasIndependentOrders) {
+                        listing.market.open.forEach(open -> open.pausedUntilNs.remove(route.name()));
+                    }
                 }
             }
             case VenueNews.Reduced _ -> throw new IllegalArgumentException("it is about an order");
@@ -239,12 +248,11 @@ final class Changes {
         saved.basisMicros().forEach((name, micros) -> state.market(name).basisMicros = micros);
     }
 
-    /** Days that passed during a stop may end before a venue has stated its stress again. */
-    Stream<Input> saveStresses() {
+    /** Days that passed during a stop may end before a venue has stated its stress and its instruments' parts again. */
+    Stream<Input> saveNews() {
         return state.routes.values().stream()
-                .filter(route -> !route.stresses.isEmpty())
-                .map(route ->
-                        new Input.Extended(new Change.News(route.name(), new VenueNews.Stresses(route.stresses))));
+                .flatMap(route -> Stream.of(new VenueNews.Stresses(route.stresses), new VenueNews.Composed(route.parts))
+                        .map(news -> new Input.Extended(new Change.News(route.name(), news))));
     }
 
     Change.RestoreBank saveBank() {

@@ -1,7 +1,10 @@
 package org.calx.broker.core;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import org.calx.broker.internal.orders.RejectCause;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.model.PositionEffect;
 
@@ -26,6 +29,8 @@ final class Child {
     final long lotSize;
 
     final Set<String> executionIds = new HashSet<>();
+    /** What a child in a spread trades in each leg. They are not sent. */
+    final List<Child> legs = new ArrayList<>();
     /** The total that the venue has confirmed, which a cut lowers. */
     long lots;
     /** The total that it is being cut to, while it is {@code REDUCING}. */
@@ -44,6 +49,8 @@ final class Child {
 
     boolean cancelWanted;
     String reason = "";
+    /** The code of its rejection, or null if the venue has given none. */
+    RejectCause cause;
 
     Child(Parent parent, Listing listing, ChildOrder order) {
         this.parent = parent;
@@ -53,6 +60,21 @@ final class Child {
         conversion = listing.conversion;
         lotSize = listing.contract.lotSize();
         lots = order.lots() * lotSize;
+        for (Parent leg : parent.legs) {
+            String symbol = leg.market.name();
+            ChildOrder terms = new ChildOrder(
+                    order.id(),
+                    symbol,
+                    leg.side,
+                    leg.ratio * lots,
+                    leg.market.markMicros,
+                    order.type(),
+                    0,
+                    0,
+                    "",
+                    order.sentNs());
+            legs.add(new Child(leg, listing.route.listings.get(symbol), terms));
+        }
     }
 
     /** The lots that may still fill. */
@@ -87,12 +109,11 @@ final class Child {
 
     /** Whether the venue has rejected it for lack of funds in the broker's account. */
     boolean lacksSharedFunds() {
-        return !account.isClients() && reason.contains("not_enough_funds");
+        return !account.isClients() && isRejectedFor(RejectCause.NO_FUNDS);
     }
 
-    /** Whether a sidecar has rejected it because its client has had too many of the day's cancels. */
-    boolean hasUsedItsShare() {
-        return reason.startsWith("your share of the day's cancels");
+    boolean isRejectedFor(RejectCause wanted) {
+        return cause == null ? wanted.isNamedIn(reason) : cause == wanted;
     }
 
     boolean rests() {
@@ -101,5 +122,16 @@ final class Child {
 
     long priceMicros() {
         return conversion.toCommon(order.priceMicros());
+    }
+
+    /** Returns the child or the leg that books a trade. A venue reports both a spread's trade and its legs', so it is null for one of them. */
+    Child tradedIn(String legSymbol) {
+        if (legs.isEmpty()) {
+            return legSymbol.isEmpty() || legSymbol.equals(order.symbol()) ? this : null;
+        }
+        return legs.stream()
+                .filter(leg -> leg.order.symbol().equals(legSymbol))
+                .findFirst()
+                .orElse(null);
     }
 }

@@ -3,8 +3,9 @@ package org.calx.broker.core;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.orders.ExecutionId;
+import org.calx.broker.internal.orders.RejectCause;
 import org.calx.broker.routing.Strategy;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
@@ -18,9 +19,6 @@ final class Children {
     private static final long RETRY_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int MAX_REJECTS = 5;
     private static final long MAX_REJECT_PAUSE_NS = TimeUnit.SECONDS.toNanos(15);
-    /** What venues say of a halt, a closed market or an overload, and ports of an order that they could not send. */
-    private static final Pattern PASSING = Pattern.compile(
-            "(?i)halt|closed|suspend|not.open|not.trading|wrong.phase|settlement.in.progress|locked|maintenance|unavailable|overload|queue.full|too.many.requests|rate.?limit|order.rate|not.executed|no.reference.price|no.risk.array|^not sent");
 
     private final State state;
     private final Booking booking;
@@ -218,10 +216,11 @@ final class Children {
         if (report.status() == ChildReport.Status.REJECTED && isPassing(child)) {
             pause(child);
         } else if (report.status() == ChildReport.Status.REJECTED) {
-            if (child.account.isClients()
-                    || child.hasUsedItsShare()
+            if (state.hasIndependentOrders && !child.isRejectedFor(RejectCause.UNAVAILABLE)
+                    || child.account.isClients()
+                    || child.isRejectedFor(RejectCause.CLIENT_SHARE)
                     || state.exitRules != null && child.lacksSharedFunds()) {
-                // One client's lack of funds or cancels at the venue must not hold up the others.
+                // The rejection of one client's order must not hold up the others.
                 parent.pausedUntilNs.put(child.listing.route.name(), state.nowNs + REJECT_PAUSE_NS);
             } else {
                 child.listing.rejectedUntilNs = state.nowNs + REJECT_PAUSE_NS;
@@ -238,7 +237,7 @@ final class Children {
     /** A reason of the venue's keeps all orders away for a while, and any other only this one. */
     private void pause(Child child) {
         Listing listing = child.listing;
-        if (!PASSING.matcher(child.reason).find()) {
+        if (!child.isRejectedFor(RejectCause.UNAVAILABLE)) {
             child.parent.pausedUntilNs.put(listing.route.name(), state.nowNs + MAX_REJECT_PAUSE_NS);
         } else if (state.nowNs >= listing.rejectedUntilNs) {
             listing.rejectPauseNs = Math.clamp(2 * listing.rejectPauseNs, REJECT_PAUSE_NS, MAX_REJECT_PAUSE_NS);
@@ -249,7 +248,7 @@ final class Children {
     /** A resting order that a venue has accepted before is sound, whatever keeps it out now. A plain market order does not wait. */
     private boolean isPassing(Child child) {
         Parent parent = child.parent;
-        boolean waits = parent.limitMicros > 0
+        boolean waits = parent.limitMicros != 0
                 || parent.triggerMicros > 0
                 || parent.strategy.when() != Strategy.When.NOW
                 || !parent.how().takes();
@@ -257,20 +256,32 @@ final class Children {
                 && waits
                 && (parent.wasAccepted && child.rests()
                         || child.lacksSharedFunds() && Exits.closes(state, parent)
-                        || PASSING.matcher(child.reason).find());
+                        || parent.isKeptStop(state) && child.isRejectedFor(RejectCause.NO_FUNDS)
+                        || child.isRejectedFor(RejectCause.WRONG_PHASE)
+                        || child.isRejectedFor(RejectCause.UNAVAILABLE));
     }
 
     /** @return the child, or null if the broker did not send it to this venue */
-    Child onFill(Route route, VenueFill fill) {
+    Child onFill(Route route, VenueFill reported) {
+        ExecutionId id = ExecutionId.decode(reported.executionId());
+        VenueFill fill = new VenueFill(
+                reported.childId(), id.tradeId(), reported.lots(), reported.priceMicros(), reported.feeMicros());
         Child child = find(route, fill.childId());
-        if (child == null || !isPlausible(child, fill)) {
+        Child traded = child == null ? null : child.tradedIn(id.legSymbol());
+        if (child != null && traded == null) {
+            return child;
+        }
+        if (child == null || !isPlausible(traded, fill)) {
             route.flag("fill " + fill.executionId(), "of order " + fill.childId() + " could not be booked");
             return null;
         }
         if (child.executionIds.add(fill.executionId())) {
             route.activity++;
             acknowledge(child, true);
-            booking.fill(child, fill);
+            booking.fill(traded, fill);
+            if (traded != child) {
+                booking.fillSpread(child);
+            }
             restatements.onFill(route);
             closeIfComplete(child);
         }
@@ -304,6 +315,7 @@ final class Children {
     /** Frees the child's unfilled lots. */
     void close(Child child) {
         child.status = Child.Status.DONE;
+        child.legs.forEach(leg -> leg.status = Child.Status.DONE);
         child.parent.live.remove(child);
         child.listing.live.remove(child);
         child.listing.route.live.remove(child);

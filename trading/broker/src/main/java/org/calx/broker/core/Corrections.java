@@ -65,6 +65,7 @@ final class Corrections {
 
     private static void check(Input.Correct trade, Listing listing) {
         Intake.checkId(trade.reference());
+        State.require(!listing.market.isSpread, "a spread is corrected in its legs");
         long price = trade.priceMicros();
         long lotSize = listing.contract.lotSize();
         State.require(

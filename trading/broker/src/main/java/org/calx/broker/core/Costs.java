@@ -136,6 +136,9 @@ public final class Costs {
     public List<OfClient> byClient() {
         Map<String, OfClient> clients = new TreeMap<>();
         for (Parent parent : state.parents.values()) {
+            if (parent.market.isSpread) {
+                continue;
+            }
             String name = parent.client.name();
             OfClient before = clients.getOrDefault(name, new OfClient(name, 0, Shortfall.NONE, BigDecimal.ZERO));
             Shortfall sum = before.shortfall()

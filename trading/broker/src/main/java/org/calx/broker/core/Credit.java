@@ -2,9 +2,11 @@ package org.calx.broker.core;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.Instrument;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.broker.money.Account;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.setup.Setup;
@@ -38,16 +40,18 @@ final class Credit {
                     BrokerException.Reason.ORDER_SIZE_LIMIT,
                     "an order may have at most " + limits.orderLots() + " lots");
         }
-        if (limitMicros > 0
-                && parent.side.sign() * (limitMicros - Intake.worstMicros(parent, 0)) > 0
-                && !isPaidExit(parent, lots, limitMicros)) {
+        long priceMicros = LimitPrice.micros(limitMicros);
+        if (limitMicros != 0
+                && parent.side.sign() * (priceMicros - Intake.worstMicros(parent, 0)) > 0
+                && !isPaidExit(parent, lots, priceMicros)) {
             throw new BrokerException(
                     BrokerException.Reason.PRICE_LIMIT,
                     "the limit is too far through the "
                             + (parent.triggerMicros > 0 ? "trigger" : "mark of " + amount(mark)));
         }
         long maxValue = state.convert(limits.orderValueMicros(), state.setup.currency(), instrument.currency());
-        if (Math.max(Math.max(mark, parent.triggerMicros), limitMicros) > maxValue / instrument.unitsPerLot() / lots) {
+        if (Math.max(Math.max(mark, parent.triggerMicros), Math.abs(priceMicros))
+                > maxValue / instrument.unitsPerLot() / lots) {
             throw new BrokerException(
                     BrokerException.Reason.ORDER_SIZE_LIMIT,
                     "an order may be worth at most " + amount(limits.orderValueMicros()) + " "
@@ -68,7 +72,7 @@ final class Credit {
         }
         long margin = marginMicros(owner);
         long funds = margin - deficitMicros(owner);
-        long remaining = margins.inBase(margins.byCurrency(owner, parent.market, parent.side.sign() * lots));
+        long remaining = margins.inBase(margins.byCurrency(owner, Map.of(parent.market, parent.side.sign() * lots)));
         return loss <= funds && loss <= Math.max(funds, margin) - remaining;
     }
 
@@ -310,6 +314,9 @@ final class Credit {
 
     /** The order's worst price, or that of its replacement if it is worse. */
     static long worstMicros(Parent open) {
+        if (open.spread != null) {
+            return Spreads.worstMicros(open);
+        }
         long next =
                 open.replacement == null ? open.worstMicros : Intake.worstMicros(open, open.replacement.limitMicros());
         return open.cap(open.worstMicros, next) == open.worstMicros ? next : open.worstMicros;

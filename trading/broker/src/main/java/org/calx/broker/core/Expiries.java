@@ -1,5 +1,7 @@
 package org.calx.broker.core;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -13,6 +15,7 @@ import org.calx.broker.money.Statement;
  */
 final class Expiries {
     private static final String REFERENCE = "expiry";
+    private static final String CASCADE = "cascade";
 
     private final State state;
     private final Moves moves;
@@ -37,6 +40,10 @@ final class Expiries {
         if (listing.expiry != null && listing.expiry.day() <= day && lots != 0) {
             listing.market.expiredLots -= lots;
             moves.atVenue(listing, -lots, listing.expiry.priceMicros(), REFERENCE + " at " + listing.route.name());
+            for (Market.Part part : listing.market.parts) {
+                moves.atVenue(
+                        listing.route.listings.get(part.market().name()), lots, listing.expiry.priceMicros(), CASCADE);
+            }
         }
     }
 
@@ -58,8 +65,11 @@ final class Expiries {
                 .orElse(null);
     }
 
-    /** Whether an option that waits for a client's account can still become this future. */
+    /** Whether a quarter, a year, or an option that waits for a client's account can still become this future. */
     private boolean isAwaited(Market future) {
+        if (state.markets.values().stream().anyMatch(whole -> whole.cascadesInto(future) && isHeld(whole))) {
+            return true;
+        }
         return state.markets.values().stream()
                 .filter(option ->
                         option.isOption() && option.series.exercisedInto().equals(future.name()))
@@ -80,10 +90,12 @@ final class Expiries {
     /** Settles the instruments that have expired up to a day, and forgets them. */
     void settleClients(long day) {
         boolean hasDropped = false;
-        for (Market market : state.markets.values()) {
-            if (market.expiry() == null) {
-                continue;
-            }
+        // A year has more parts than a quarter, and must cascade before its first quarter does.
+        List<Market> expired = state.markets.values().stream()
+                .filter(market -> market.expiry() != null)
+                .sorted(Comparator.comparingInt(market -> -market.parts.size()))
+                .toList();
+        for (Market market : expired) {
             market.listings.forEach(listing -> closeAtVenue(listing, day));
             if (market.expiry().day() <= day
                     && market.open.stream().allMatch(open -> unreadAt(open.client, market) != null)
@@ -116,10 +128,11 @@ final class Expiries {
                 .findFirst()
                 .orElseThrow();
         long price = first.conversion.toCommon(first.expiry.priceMicros());
-        state.clients.values().stream()
-                .filter(isRead)
-                .forEach(client ->
-                        moves.toClient(client, market, -client.account.lots(market.name()), price, REFERENCE));
+        state.clients.values().stream().filter(isRead).forEach(client -> {
+            long lots = client.account.lots(market.name());
+            moves.toClient(client, market, -lots, price, REFERENCE);
+            market.parts.forEach(part -> moves.toClient(client, part.market(), lots, price, CASCADE));
+        });
         market.expiredLots = 0;
         setBasis(market, 0);
     }
@@ -147,6 +160,7 @@ final class Expiries {
             if (route.series.remove(symbol) != null) {
                 wasKnown = true;
                 route.risks.remove(symbol);
+                route.parts.remove(symbol);
                 route.main.ledgerLots.remove(symbol);
                 route.accounts.values().forEach(account -> account.ledgerLots.remove(symbol));
                 route.breaks.remove("position " + symbol);

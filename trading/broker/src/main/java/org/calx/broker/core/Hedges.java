@@ -1,5 +1,8 @@
 package org.calx.broker.core;
 
+import java.util.HashMap;
+import java.util.Map;
+
 /** What an order would do to portfolio margin, so that an account without credit can still lower its risk. */
 final class Hedges {
     private final State state;
@@ -45,20 +48,25 @@ final class Hedges {
     }
 
     private long changeMicros(Client owner, Parent parent) {
+        if (parent.spread != null) {
+            Map<Market, Long> addedLots = new HashMap<>();
+            parent.spread.legs.forEach(leg -> addedLots.put(leg.market, leg.side.sign() * leg.unbookedLots(owner)));
+            return changeMicros(margins, owner, addedLots);
+        }
         return changeMicros(owner, parent.market, parent.side.sign() * parent.unbookedLots(owner));
     }
 
     /** As at the venue, an option that gives no offset in the stress still counts as protection. */
     private long changeMicros(Client owner, Market market, long addedLots) {
-        long micros = changeMicros(margins, owner, market, addedLots);
+        long micros = changeMicros(margins, owner, Map.of(market, addedLots));
         if (!market.isOption()) {
             return micros;
         }
-        long scannedMicros = changeMicros(margins.scanned(), owner, market, addedLots);
+        long scannedMicros = changeMicros(margins.scanned(), owner, Map.of(market, addedLots));
         return addedLots > 0 ? Math.min(micros, scannedMicros) : Math.max(micros, scannedMicros);
     }
 
-    private static long changeMicros(Margins margins, Client owner, Market market, long addedLots) {
-        return margins.inBase(margins.byCurrency(owner, market, addedLots)) - margins.inBase(margins.byCurrency(owner));
+    private static long changeMicros(Margins margins, Client owner, Map<Market, Long> addedLots) {
+        return margins.inBase(margins.byCurrency(owner, addedLots)) - margins.inBase(margins.byCurrency(owner));
     }
 }

@@ -11,6 +11,7 @@ import org.calx.broker.client.Execution;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.client.OrderView;
 import org.calx.broker.internal.Conditions;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.broker.money.Amounts;
 import org.calx.broker.routing.Parameters;
 import org.calx.broker.routing.Strategy;
@@ -47,10 +48,15 @@ final class Intake {
                 ? new Substitution(state, this, router).cheaperLegs(parent)
                 : List.of();
         boolean substituted = !legs.isEmpty() && tryReserve(legs);
-        if (!substituted) {
+        if (parent.market.isSpread) {
+            Spreads.addLegs(parent, this);
+            parent.legs.forEach(leg -> checkUnused(client, leg.clientOrderId));
+            reserve(parent.legs);
+        } else if (!substituted) {
             reserveOrGoAhead(parent);
         }
         accept(parent);
+        parent.legs.forEach(this::accept);
         if (substituted) {
             parent.stop(legs.stream()
                     .map(leg -> leg.clientOrderId)
@@ -103,6 +109,10 @@ final class Intake {
             throw new BrokerException(BrokerException.Reason.INVALID_REQUEST, e.getMessage());
         }
         Parent parent = new Parent(client, market, request, strategy, parameters, state.nowNs);
+        if (market.isSpread) {
+            Spreads.check(parent);
+            market.remark(state.nowNs);
+        }
         OrderConditions.resolve(state, parent);
         checkTerms(parent, parent.lots, parent.limitMicros);
         OrderConditions.checkEffect(state, parent);
@@ -132,26 +142,36 @@ final class Intake {
     private void checkTerms(Parent parent, long lots, long limitMicros) {
         long tick = parent.market.instrument().tickMicros();
         State.require(lots > 0, "lots must be positive");
-        if (limitMicros < 0 || limitMicros % tick != 0) {
-            State.require(false, "the limit price must be a positive multiple of " + Credit.amount(tick));
+        if (limitMicros < 0 && !parent.market.isSpread || LimitPrice.micros(limitMicros) % tick != 0) {
+            State.require(
+                    false,
+                    "the limit price must be a " + (parent.market.isSpread ? "" : "positive ") + "multiple of "
+                            + Credit.amount(tick));
         }
         if (parent.triggerMicros % tick != 0) {
             State.require(false, "trigger_price must be a multiple of " + Credit.amount(tick));
         }
         State.require(limitMicros > 0 || parent.strategy != Strategy.LURK, "lurk needs a limit price");
         checkTradable(parent.market);
-        if (parent.market.markMicros == 0 && !parent.market.isOption()) {
+        if (parent.market.markMicros == 0 && !parent.market.isOption() && !parent.market.isSpread) {
             throw new BrokerException(
                     BrokerException.Reason.NO_PRICE, "no venue has shown a price for " + parent.market.name());
         }
         credit.checkTerms(parent, lots, limitMicros);
+        parent.legs.forEach(leg -> checkTerms(leg, leg.ratio * lots, 0));
     }
 
     static void checkTradable(Market market) {
         if (market.expiry() != null) {
             throw new BrokerException(BrokerException.Reason.UNKNOWN_INSTRUMENT, market.name() + " has expired");
         }
-        if (market.hasPortfolioMargin && market.risk == null) {
+        if (market.isComposed) {
+            State.require(
+                    !market.parts.isEmpty() && market.parts.stream().allMatch(part -> part.market().hasPortfolioMargin),
+                    market.name() + " has a part that the broker does not take from the venue");
+            market.parts.forEach(part -> checkTradable(part.market()));
+        }
+        if (market.hasPortfolioMargin && market.risk == null && !market.isSpread) {
             throw new BrokerException(
                     BrokerException.Reason.NO_PRICE, "no venue has given the margin of " + market.name() + " yet");
         }
@@ -169,9 +189,7 @@ final class Intake {
         Market market = parent.market;
         boolean possible = false;
         for (Listing listing : market.listings) {
-            possible |= Survey.supports(parent.where(), parent.how(), listing.route)
-                    && (parent.where() != Strategy.Where.NAMED
-                            || listing.route.name().equals(parent.parameters.venue()));
+            possible |= Survey.suits(parent, listing.route);
         }
         if (!possible) {
             String venue = parent.parameters.venue();
@@ -185,17 +203,25 @@ final class Intake {
                         || !market.product.volumeCurve().isEmpty(),
                 "vwap needs the instrument's volume-curve");
         State.require(
-                parent.parameters.decisionPriceMicros() / 10 <= market.markMicros,
+                parent.parameters.decisionPriceMicros() / 10 <= Math.abs(market.markMicros),
                 "decision_price is more than ten times the mark");
     }
 
     /** The limit, or for a market order the edge of the client's price band, which for a stop is around its trigger. */
     static long worstMicros(Parent parent, long limitMicros) {
+        if (limitMicros != 0) {
+            return LimitPrice.micros(limitMicros);
+        }
         long mark = parent.triggerMicros > 0 ? parent.triggerMicros : parent.market.markMicros;
         // An option's price can double on a small move of its future, so its band is measured on the strike.
         long base = parent.market.isOption() ? parent.market.series.strikeMicros() : mark;
-        long band = Amounts.floor(base, parent.client.terms.limits().priceBandPpm(), Amounts.MILLION);
-        return limitMicros > 0 ? limitMicros : Math.max(1, mark + parent.side.sign() * band);
+        if (parent.market.isSpread) {
+            base = parent.market.parts.getFirst().market().markMicros;
+        }
+        long edge = mark
+                + parent.side.sign()
+                        * Amounts.floor(base, parent.client.terms.limits().priceBandPpm(), Amounts.MILLION);
+        return parent.market.isSpread ? edge : Math.max(1, edge);
     }
 
     private void reserve(List<Parent> parents) {
@@ -281,15 +307,19 @@ final class Intake {
         if (!parent.cancelReason.isEmpty()) {
             throw new BrokerException(BrokerException.Reason.ORDER_CLOSED, "the order is being cancelled");
         }
+        State.require(parent.spread == null, "a leg changes only with its spread's order");
+        if (parent.legs.stream().anyMatch(leg -> leg.end != null)) {
+            throw new BrokerException(BrokerException.Reason.ORDER_CLOSED, "the order has filled");
+        }
         checkTerms(parent, request.lots(), request.limitPriceMicros());
         State.require(
-                request.limitPriceMicros() > 0 || parent.limitMicros == 0,
+                request.limitPriceMicros() != 0 || parent.limitMicros == 0,
                 "a limit order cannot become a market order");
         Parent.Replacement before = parent.replacement;
         parent.replacement = new Parent.Replacement(newId, request.lots(), request.limitPriceMicros());
         try {
             if (request.lots() > parent.lots || request.limitPriceMicros() != parent.limitMicros) {
-                checkAccounts(parent);
+                (parent.legs.isEmpty() ? List.of(parent) : parent.legs).forEach(this::checkAccounts);
             }
         } catch (BrokerException e) {
             parent.replacement = before;

@@ -125,8 +125,8 @@ final class Listing {
         long bid = depth(Side.BUY).bestMicros();
         long ask = depth(Side.SELL).bestMicros();
         isTight &= mark == 0 || ask - bid <= 2 * Amounts.floor(mark, deviationPpm, Amounts.MILLION);
-        if (market.isOption()) {
-            // One tick of a cheap option is more than any deviation that suits a future.
+        if (market.isOption() || market.isSpread) {
+            // One tick of a spread or a cheap option is more than any deviation that suits a future.
             isTight = false;
             middleMicros = 0;
         } else if (!isTight && mark > 0) {

@@ -41,23 +41,24 @@ final class Margins {
 
     /** The cover that positions and orders need at followed venues, whose equity leaves options out; in the broker's currency. */
     long atVenueMicros(Client owner) {
-        return Math.max(0, inBase(portfolios(owner, owner.open, null, 0)) - BackOffice.optionValueMicros(state, owner));
+        return Math.max(
+                0, inBase(portfolios(owner, owner.open, Map.of())) - BackOffice.optionValueMicros(state, owner));
     }
 
     /** What the positions need, by currency. The value of options is in a client's equity, so it does not reduce this. */
     Map<String, Long> byCurrency(Client owner) {
-        return byCurrency(owner, null, 0);
+        return byCurrency(owner, Map.of());
     }
 
-    /** The same after a trade in an instrument that the account holds or has an order in. */
-    Map<String, Long> byCurrency(Client owner, Market traded, long addedLots) {
-        Map<String, Long> sums = portfolios(owner, List.of(), traded, addedLots);
+    /** The same after trades in instruments that the account holds or has an order in. */
+    Map<String, Long> byCurrency(Client owner, Map<Market, Long> addedLots) {
+        Map<String, Long> sums = portfolios(owner, List.of(), addedLots);
         owner.account.positions().forEach((held, position) -> {
             Market market = state.markets.get(held);
             if (!isScanned(market)) {
                 sums.merge(
                         market.instrument().currency(),
-                        Math.abs(position.lots() + (market == traded ? addedLots : 0))
+                        Math.abs(position.lots() + addedLots.getOrDefault(market, 0L))
                                 * market.instrument().marginMicros(),
                         Long::sum);
             }
@@ -67,7 +68,7 @@ final class Margins {
 
     /** What the worst fills of the open orders would add to portfolio margin, in the broker's currency. */
     long reserveMicros(Client owner) {
-        return inBase(portfolios(owner, owner.open, null, 0)) - inBase(portfolios(owner, List.of(), null, 0));
+        return inBase(portfolios(owner, owner.open, Map.of())) - inBase(portfolios(owner, List.of(), Map.of()));
     }
 
     long inBase(Map<String, Long> amounts) {
@@ -87,7 +88,7 @@ final class Margins {
         return risk.lossMicros().stream().mapToLong(Math::abs).max().orElse(0);
     }
 
-    private Map<String, Long> portfolios(Client owner, List<Parent> orders, Market traded, long addedLots) {
+    private Map<String, Long> portfolios(Client owner, List<Parent> orders, Map<Market, Long> addedLots) {
         Map<String, Long> sums = new TreeMap<>();
         if (state.followed.isEmpty()) {
             return sums;
@@ -104,7 +105,7 @@ final class Margins {
             long calendar = 0;
             long shortOption = 0;
             for (Market market : markets) {
-                long lots = owner.account.lots(market.name()) + (market == traded ? addedLots : 0);
+                long lots = owner.account.lots(market.name()) + addedLots.getOrDefault(market, 0L);
                 exposures.add(exposure(owner, market, lots, orders));
                 optionValue += market.isOption() ? Amounts.value(market.instrument(), lots, market.markMicros) : 0;
                 calendar = Math.max(calendar, market.risk.calendarMicros());

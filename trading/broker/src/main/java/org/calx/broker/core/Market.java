@@ -2,7 +2,9 @@ package org.calx.broker.core;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.calx.broker.client.Instrument;
@@ -14,6 +16,15 @@ import org.calx.broker.setup.Setup;
 final class Market {
     final List<Listing> listings = new ArrayList<>();
     final List<Parent> open = new ArrayList<>();
+    /** The orders that wait for opposite children to be cancelled. */
+    final Set<Parent> overtaking = new LinkedHashSet<>();
+    /** A spread's legs, or what a quarter or year cascades into. It is empty unless the broker lists all of them. */
+    List<Part> parts = List.of();
+
+    boolean isSpread;
+    /** Whether a venue has defined it as a spread, a quarter or a year. */
+    boolean isComposed;
+
     Setup.Product product;
     long markMicros;
     /** The price of the last trade that the broker has seen, or 0. */
@@ -44,6 +55,13 @@ final class Market {
     private double timeTimesPrice;
     private long markedNs;
 
+    /** What the buyer of one lot gets of another instrument; negative lots are sold. */
+    record Part(Market market, long lots) {}
+
+    boolean cascadesInto(Market other) {
+        return !isSpread && parts.contains(new Part(other, 1));
+    }
+
     Instrument instrument() {
         return product.instrument();
     }
@@ -72,6 +90,10 @@ final class Market {
         timeTimesPrice = timeTimesPrice(nowNs);
         markedNs = nowNs;
         bookSequence = Math.max(bookSequence + 1, TimeUnit.NANOSECONDS.toMicros(nowNs));
+        if (isSpread) {
+            markMicros = Spreads.markMicros(this);
+            return;
+        }
         for (Listing listing : listings) {
             if (listing.route.follows && listing.hasVenueMark) {
                 markMicros = listing.venueMarkMicros;

@@ -113,6 +113,7 @@ final class Overlay {
             market.isFollowed = market.listings.stream().anyMatch(listing -> listing.route.follows);
             market.hasPortfolioMargin = !inFile.contains(market.name());
             market.risk = risk(market.name());
+            compose(market);
             market.series = market.listings.stream()
                     .map(listing -> listing.route.series.get(listing.contract.symbol()))
                     .filter(Objects::nonNull)
@@ -127,6 +128,28 @@ final class Overlay {
             }
         }
         state.directory = new Directory(state.setup, Map.copyOf(series), Map.copyOf(state.logins));
+    }
+
+    private void compose(Market market) {
+        List<VenueNews.Part> parts = market.listings.stream()
+                .map(listing -> listing.route.parts.get(market.name()))
+                .filter(stated -> stated != null && market.hasPortfolioMargin)
+                .findFirst()
+                .orElse(null);
+        market.isComposed = parts != null;
+        market.isSpread = market.isComposed && parts.stream().anyMatch(part -> part.lots() < 0);
+        boolean isListed = market.isComposed && parts.stream().allMatch(part -> isListedBeside(market, part.symbol()));
+        market.parts = isListed
+                ? parts.stream()
+                        .map(part -> new Market.Part(state.market(part.symbol()), part.lots()))
+                        .toList()
+                : List.of();
+    }
+
+    private static boolean isListedBeside(Market whole, String symbol) {
+        return whole.listings.stream()
+                .allMatch(listing -> listing.route.listings.get(symbol) instanceof Listing part
+                        && part.market.name().equals(symbol));
     }
 
     private static String fault(Listing listing) {

@@ -39,7 +39,7 @@ final class Parent {
     final Side side;
     final Strategy strategy;
     final Parameters parameters;
-    final Setup.Charges charges;
+
     final Snapshot arrival;
 
     final Conditions conditions;
@@ -59,6 +59,14 @@ final class Parent {
 
     /** The orders that are being cancelled to make way for this close. */
     List<Parent> displaced = List.of();
+    /** The orders in a spread's legs; see {@link Spreads}. */
+    final List<Parent> legs = new ArrayList<>();
+    /** The order of which this is a leg, or null. */
+    Parent spread;
+    /** A leg's lots for one lot of its spread. */
+    long ratio;
+
+    Setup.Charges charges;
 
     long id;
     String clientOrderId;
@@ -150,7 +158,8 @@ final class Parent {
     boolean isImmediate() {
         boolean isMarket = "market".equals(request.parameters().get("type"))
                 || triggerMicros > 0 && request.limitPriceMicros() == 0;
-        return parameters.immediateOrCancel() || isMarket && limitMicros > 0;
+        boolean isOneTry = market.isSpread && (limitMicros == 0 || how() == Strategy.How.ALL_OR_NONE);
+        return parameters.immediateOrCancel() || isOneTry || isMarket && limitMicros > 0;
     }
 
     boolean isDayOrder() {
@@ -189,6 +198,9 @@ final class Parent {
 
     /** The lots that an owner may still be booked. Allocated orders are booked only when they end. */
     long unbookedLots(Client owner) {
+        if (spread != null) {
+            return ratio * (spread.filledLots + spread.unbookedLots(owner)) - filledLots;
+        }
         long most = replacement == null ? lots : Math.max(lots, replacement.lots());
         return isAllocated() ? shares(most - bustedLots)[owners.indexOf(owner)] : most - filledLots;
     }
@@ -235,6 +247,16 @@ final class Parent {
         return side.sign() * Amounts.floor(side.sign() * worstMicros, Amounts.MILLION, divisor);
     }
 
+    /** Whether an order of this side with a limit trades at a price. */
+    boolean reaches(long atMicros, long priceMicros) {
+        return side.sign() * (atMicros - priceMicros) >= 0;
+    }
+
+    /** Whether it is a stop, which stays open for as long as the broker holds it back. */
+    boolean isKeptStop(State state) {
+        return state.hasIndependentOrders && triggerMicros > 0;
+    }
+
     /** The less aggressive of two prices. */
     long cap(long priceMicros, long capMicros) {
         return side == Side.BUY ? Math.min(priceMicros, capMicros) : Math.max(priceMicros, capMicros);
@@ -247,6 +269,9 @@ final class Parent {
 
     void stop(String reason) {
         cancelReason = cancelReason.isEmpty() ? reason : cancelReason;
+        if (spread != null) {
+            spread.stop(reason);
+        }
     }
 
     OrderView view() {

@@ -185,7 +185,11 @@ public final class Reports {
                         child.reason,
                         child.order.sentNs()))
                 .toList();
-        return new OrderDetail(parent.view(), children, List.copyOf(parent.recentDecisions), costs.of(parent));
+        return new OrderDetail(
+                parent.view(),
+                children,
+                List.copyOf(parent.recentDecisions),
+                parent.market.isSpread ? null : costs.of(parent));
     }
 
     /** The orders of a client or of {@link ClientPort#ALL_CLIENTS}: all open ones and the latest others, newest first. */

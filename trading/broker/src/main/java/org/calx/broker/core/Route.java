@@ -45,6 +45,7 @@ final class Route {
     final Map<String, VenueNews.Risk> risks = new TreeMap<>();
     final Map<String, String> unlisted = new TreeMap<>();
     final Map<String, VenueNews.Stress> stresses = new TreeMap<>();
+    final Map<String, List<VenueNews.Part>> parts = new TreeMap<>();
     /** The broker's own account. */
     final VenueAccount main = new VenueAccount("");
 

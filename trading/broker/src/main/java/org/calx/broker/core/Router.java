@@ -1,5 +1,6 @@
 package org.calx.broker.core;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.calx.broker.client.Execution;
@@ -9,6 +10,7 @@ import org.calx.broker.internal.Conditions;
 import org.calx.broker.routing.Ladder;
 import org.calx.broker.routing.Strategy;
 import org.calx.broker.setup.Setup;
+import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.VenuePort;
 
 /** Works an order: puts its schedule, selection and placement together, and records each decision. */
@@ -40,10 +42,15 @@ final class Router {
     }
 
     void work(Parent parent) {
+        if (parent.spread != null) {
+            work(parent.spread);
+            return;
+        }
+        boolean wasOvertaking = parent.market.overtaking.remove(parent);
         // The jump that triggers a stop may also lock its routes, and it must not give up meanwhile.
         boolean isHeld = parent.awaitsTrigger
                 || parent.triggerMicros > 0 && survey(parent).lit.isEmpty();
-        parent.startedNs = isHeld ? state.nowNs : parent.startedNs;
+        parent.startedNs = isHeld || wasOvertaking || isUnfinishedStop(parent) ? state.nowNs : parent.startedNs;
         if (isHeld && !parent.awaitsTrigger) {
             explain(survey(parent));
         }
@@ -57,11 +64,44 @@ final class Router {
                 route(parent, dueLots);
             }
             boolean missedMinimum = parent.awaitsMinimum() && parent.live.isEmpty();
-            if (parent.isImmediate() || missedMinimum) {
+            if ((parent.isImmediate() || missedMinimum)
+                    && !parent.market.overtaking.contains(parent)
+                    && !isUnfinishedStop(parent)) {
                 parent.giveUp(missedMinimum ? "no venue has filled min_quantity" : "immediate or cancel");
                 settle(parent);
             }
         }
+    }
+
+    /** Whether a stop's failure to fill could be the broker's doing, or is not known yet. */
+    private boolean isUnfinishedStop(Parent parent) {
+        return parent.isKeptStop(state) && (!parent.live.isEmpty() || survey(parent).isHeldBack);
+    }
+
+    /**
+     * Cancels the opposite children that slices would reach and may not cross. They rest again once the slices have been sent.
+     *
+     * @return whether the slices must wait
+     */
+    private boolean awaitsWay(Survey survey, List<Slice> slices) {
+        Parent parent = survey.parent;
+        List<Child> reached = new ArrayList<>();
+        for (Slice slice : slices) {
+            if (slice.rests() && parent.market.overtaking.stream().anyMatch(other -> other.side != parent.side)) {
+                return true;
+            }
+            for (Child own : slice.listing().live) {
+                boolean canMeet = slice.rests() || own.order.type() == ChildOrder.Type.LIMIT;
+                if (canMeet && survey.isInTheWay(own) && parent.reaches(slice.venueMicros(), own.order.priceMicros())) {
+                    reached.add(own);
+                }
+            }
+        }
+        if (!reached.isEmpty()) {
+            parent.market.overtaking.add(parent);
+            reached.stream().filter(Child::rests).forEach(children::cancel);
+        }
+        return !reached.isEmpty();
     }
 
     /** Carries out a cancel or a replacement as far as the venues allow. @return whether the order may not route */
@@ -99,6 +139,11 @@ final class Router {
             parent.pausedUntilNs.clear();
             parent.end = parent.filledLots == parent.lots ? Parent.Snapshot.of(parent.market, state.nowNs) : null;
             booking.emit(parent, Execution.Type.REPLACED);
+            for (Parent leg : parent.legs) {
+                leg.lots = leg.ratio * parent.lots;
+                leg.end = parent.end;
+                booking.emit(leg, Execution.Type.REPLACED);
+            }
             if (parent.end == null) {
                 return false;
             }
@@ -116,7 +161,7 @@ final class Router {
     }
 
     private static long expiryNs(Parent parent) {
-        if (parent.limitMicros > 0 || !parent.how().takes()) {
+        if (parent.limitMicros != 0 || !parent.how().takes()) {
             return Long.MAX_VALUE;
         }
         return switch (parent.strategy.when()) {
@@ -241,6 +286,9 @@ final class Router {
             return;
         }
         parent.unsentReason = "";
+        if (state.hasIndependentOrders && awaitsWay(survey, slices)) {
+            return;
+        }
         Decision decision = survey.decision(lots);
         long slowestNs = 0;
         for (Slice slice : slices) {

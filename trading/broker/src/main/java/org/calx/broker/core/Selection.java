@@ -26,6 +26,9 @@ final class Selection {
 
     /** Empty if the order must wait. */
     List<Slice> choose(long lots) {
+        if (parent.market.isSpread) {
+            return survey.lit.isEmpty() ? List.of() : List.of(whole(lots));
+        }
         if (parent.awaitsMinimum()) {
             return parent.children.isEmpty() ? minimum(lots) : List.of();
         }
@@ -44,6 +47,12 @@ final class Selection {
                     case QUOTES -> bestQuote(lots);
                 };
         return withoutEmpty(slices);
+    }
+
+    /** A spread goes to one venue at its limit, because its book does not show what the legs' books imply. */
+    private Slice whole(long lots) {
+        Survey.Offer offer = survey.lit.get(Math.max(0, survey.ladder().cheapestVenue(lots)));
+        return new Slice(offer, lots, offer.venueLimitMicros(), !parent.isImmediate(), "");
     }
 
     private static List<Slice> withoutEmpty(List<Slice> slices) {

@@ -52,6 +52,8 @@ final class State implements Prices {
     Change.Policy laterPolicy;
     /** Null while it was written by release 75f6a60d or an earlier one. */
     Change.ExitRules exitRules;
+    /** False while the journal so far was written by release ecf8bf99 or an earlier one, in which one order could block others. */
+    boolean hasIndependentOrders;
 
     List<String> followed = List.of();
     /** As the file has it. {@link #setup} adds what venues have listed and operators have changed. */

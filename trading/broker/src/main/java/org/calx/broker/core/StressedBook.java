@@ -12,7 +12,9 @@ import org.calx.model.CurvePrice;
 import org.calx.model.InstrumentSpec;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
+import org.calx.model.QuarterTerms;
 import org.calx.model.Side;
+import org.calx.model.YearTerms;
 
 /** Gives a client's holdings in one product to the venue's own {@link NetPosition}, with the stress that the venue has stated. */
 final class StressedBook implements NetPosition.Prices {
@@ -26,8 +28,11 @@ final class StressedBook implements NetPosition.Prices {
         this.state = state;
     }
 
-    /** The stress of the first venue that states one, or null. */
+    /** The stress of the first venue that states one, or null. A quarter or year has its first month's. */
     static VenueNews.Stress stress(Market market) {
+        if (!market.parts.isEmpty() && market.parts.stream().allMatch(part -> stress(part.market()) != null)) {
+            return stress(market.parts.getFirst().market());
+        }
         for (Listing listing : market.listings) {
             if (listing.route.stresses.get(listing.contract.symbol()) instanceof VenueNews.Stress stress) {
                 return stress;
@@ -81,11 +86,16 @@ final class StressedBook implements NetPosition.Prices {
                         market.series.kind() == Series.Kind.CALL ? OptionType.CALL : OptionType.PUT,
                         market.series.strikeMicros())
                 : null;
+        int[] ids = market.parts.stream()
+                .mapToInt(part -> id(part.market(), stress(part.market())))
+                .toArray();
+        QuarterTerms quarter = ids.length == 3 ? new QuarterTerms(ids[0], ids[1], ids[2]) : null;
+        YearTerms year = ids.length == 4 ? new YearTerms(ids[0], ids[1], ids[2], ids[3]) : null;
         int id = entries.size();
         int units = Math.toIntExact(market.instrument().unitsPerLot());
         // The stated stress has already taken the month's days into account.
         InstrumentSpec spec =
-                new InstrumentSpec(id, market.name(), 0, 0, 0, 0, units, 0, option, null, null, null, null, null);
+                new InstrumentSpec(id, market.name(), 0, 0, 0, 0, units, 0, option, quarter, year, null, null, null);
         entries.add(new Entry(market, spec, stress));
         return id;
     }

@@ -33,6 +33,9 @@ final class Survey {
     final Parent parent;
     final List<Offer> lit = new ArrayList<>();
     final List<Offer> dark = new ArrayList<>();
+    /** Whether the broker keeps the order from one of its venues, or short of its limit there. */
+    boolean isHeldBack;
+
     private final List<Decision.Exclusion> excluded = new ArrayList<>();
     private final State state;
     private final Ladder ladder;
@@ -62,12 +65,14 @@ final class Survey {
     }
 
     private void collect() {
+        isHeldBack = false;
         for (Listing listing : parent.market.listings) {
             String obstacle = obstacle(listing);
             Offer offer = obstacle.isEmpty() ? new Offer(listing, venueLimit(listing), capacityLots(listing)) : null;
             if (offer == null || offer.fit(Long.MAX_VALUE) <= 0) {
                 String full = listing.status == Listing.Status.PROBING ? "waiting for the probe" : "no funds";
                 excluded.add(new Decision.Exclusion(listing.route.name(), offer == null ? obstacle : full));
+                isHeldBack |= suits(parent, listing.route);
             } else {
                 (listing.route.venue.dark() ? dark : lit).add(offer);
             }
@@ -99,22 +104,58 @@ final class Survey {
         return listing.status == Listing.Status.NO_BOOK ? "no book" : listing.reason;
     }
 
-    static boolean supports(Strategy.Where where, Strategy.How how, Route route) {
+    /** Whether an order's terms allow a venue. */
+    static boolean suits(Parent parent, Route route) {
+        return supports(parent.where(), parent.how(), route)
+                && (parent.where() != Strategy.Where.NAMED || route.name().equals(parent.parameters.venue()));
+    }
+
+    private static boolean supports(Strategy.Where where, Strategy.How how, Route route) {
         return (where == Strategy.Where.DARK || !route.venue.dark())
                 && (where != Strategy.Where.CROSS || route.offers(VenuePort.Feature.SELF_MATCH))
                 && (how != Strategy.How.ALL_OR_NONE || route.offers(VenuePort.Feature.FILL_OR_KILL))
                 && (how != Strategy.How.AUCTION || route.offers(VenuePort.Feature.AT_CLOSE));
     }
 
-    /** Stays a tick away from the broker's own opposite orders, unless they have been exposed and may be crossed. */
+    /** Stays a tick away from the broker's opposite orders that it may not cross, unless those would keep it from a trade. */
     private long venueLimit(Listing listing) {
-        long limit = listing.toVenue(parent.venueLimitMicros(), parent.side);
+        long wanted = listing.toVenue(parent.venueLimitMicros(), parent.side);
+        long limit = wanted;
         for (Child own : listing.live) {
-            if (own.order.side() != parent.side && (own.rests() || own.status == Child.Status.HELD) && !mayCross(own)) {
+            if (isInTheWay(own) && !tradesBehind(own, wanted)) {
                 limit = parent.cap(limit, own.order.priceMicros() - parent.side.sign() * listing.contract.tickMicros());
             }
         }
+        isHeldBack |= limit != wanted;
         return limit;
+    }
+
+    /** Whether a child is on the other side, and may not trade with this order. */
+    boolean isInTheWay(Child own) {
+        if (own.order.side() == parent.side || !own.rests() && own.status != Child.Status.HELD) {
+            return false;
+        }
+        if (!state.hasIndependentOrders) {
+            return !mayCross(own);
+        }
+        boolean meetsInAuction = own.order.type() == ChildOrder.Type.AT_CLOSE || parent.how() == Strategy.How.AUCTION;
+        boolean isExposed = state.nowNs - Math.max(own.order.sentNs(), own.acknowledgedNs)
+                >= state.policy().exposureNs();
+        return !mayMatch(own) || !meetsInAuction && !isExposed;
+    }
+
+    /** Whether the order would take outside lots at a child's price or beyond it. A spread's book does not show its implied lots. */
+    private boolean tradesBehind(Child own, long venueLimitMicros) {
+        boolean takes = parent.how().takes()
+                || parent.where() == Strategy.Where.SPLIT && parent.children.isEmpty()
+                || parent.how() == Strategy.How.SLICES && parent.limitMicros != 0;
+        boolean trades = parent.market.isSpread && parent.isImmediate();
+        Listing.Depth depth = own.listing.depth(own.order.side());
+        for (int i = 0; i < depth.levels.size(); i++) {
+            trades |= parent.reaches(venueLimitMicros, depth.venueMicros[i])
+                    && parent.reaches(depth.venueMicros[i], own.order.priceMicros());
+        }
+        return state.hasIndependentOrders && takes && trades;
     }
 
     /** Another client's exposed order that this one's limit reaches, as a slice that takes it. @param beforeId of the youngest child to consider */
@@ -142,12 +183,16 @@ final class Survey {
                 : List.of(Slice.take(best, best.fit(Math.min(lots, taken.openLots())), taken.order.priceMicros()));
     }
 
-    boolean mayCross(Child own) {
+    private boolean mayMatch(Child own) {
         return own.listing.route.offers(VenuePort.Feature.SELF_MATCH)
+                && Collections.disjoint(own.parent.owners, parent.owners);
+    }
+
+    boolean mayCross(Child own) {
+        return mayMatch(own)
                 && own.status == Child.Status.WORKING
                 && own.order.type() == ChildOrder.Type.LIMIT
-                && own.order.displayLots() == 0
-                && Collections.disjoint(own.parent.owners, parent.owners)
+                && (state.hasIndependentOrders || own.order.displayLots() == 0)
                 && state.nowNs - own.acknowledgedNs >= state.policy().exposureNs();
     }
 

@@ -80,7 +80,9 @@ final class VenueLedger {
     private void bookMove(Listing listing, VenueAccount account, VenueNews.Row row, long before) {
         Route route = listing.route;
         long change = row.positionLots() - before;
-        if ("delivery".equals(row.type()) || change == 0) {
+        boolean isCascade = "cascade".equals(row.type())
+                && state.markets.values().stream().anyMatch(whole -> whole.cascadesInto(listing.market));
+        if ("delivery".equals(row.type()) || isCascade || change == 0) {
             return;
         }
         Market market = listing.market;

@@ -9,6 +9,7 @@ import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.bank.BankBook;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.model.Decimals;
 import org.calx.model.Side;
 import tools.jackson.databind.JsonNode;
@@ -70,10 +71,7 @@ record Arguments(JsonNode fields) {
 
     /** 0 if there is none. */
     long limitPriceMicros() {
-        if (has("limit_price") && micros("limit_price") <= 0) {
-            throw invalid("limit_price must be positive; leave it out for a market order");
-        }
-        return has("limit_price") ? micros("limit_price") : 0;
+        return has("limit_price") ? LimitPrice.of(micros("limit_price")) : 0;
     }
 
     /** The fields as JSON, whatever their order in the request. */

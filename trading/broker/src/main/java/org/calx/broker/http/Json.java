@@ -2,6 +2,7 @@ package org.calx.broker.http;
 
 import java.math.BigDecimal;
 import java.util.concurrent.TimeUnit;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.service.method.ApiJson;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
@@ -44,7 +45,7 @@ public final class Json {
                         name.substring(0, name.lastIndexOf('_')),
                         value.isNull()
                                 ? null
-                                : BigDecimal.valueOf(value.asLong(), MICRO_DIGITS)
+                                : BigDecimal.valueOf(LimitPrice.micros(value.asLong()), MICRO_DIGITS)
                                         .stripTrailingZeros());
             } else if (isNumber && name.endsWith("_ns")) {
                 object.put(

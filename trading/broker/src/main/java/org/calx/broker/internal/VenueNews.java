@@ -3,11 +3,21 @@ package org.calx.broker.internal;
 import java.util.List;
 import java.util.Map;
 import org.calx.broker.client.Series;
+import org.calx.broker.internal.orders.RejectCause;
 
 /** What a venue reports about its instruments, its business days and the broker's account. All of it may repeat. */
 public sealed interface VenueNews {
     /** Instruments that the broker trades, or may trade if it follows the venue. */
     record Listed(List<Series> series) implements VenueNews {}
+
+    /** The parts of spreads, quarters and years, by symbol. It precedes their {@link Listed}. */
+    record Composed(Map<String, List<Part>> parts) implements VenueNews {}
+
+    /** What the buyer of one lot gets of another instrument. Only a spread's second leg has negative lots. */
+    record Part(String symbol, long lots) {}
+
+    /** The cause of a child's rejection. It precedes the report. */
+    record Rejected(long childId, RejectCause cause) implements VenueNews {}
 
     /** The size of a contract, from a venue that gives no other terms. */
     record Sized(String symbol, long unitsPerLotMicros) implements VenueNews {}

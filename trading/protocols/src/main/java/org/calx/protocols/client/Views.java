@@ -8,6 +8,7 @@ import org.calx.broker.client.BookView;
 import org.calx.broker.client.Execution;
 import org.calx.broker.client.Instrument;
 import org.calx.broker.client.OrderView;
+import org.calx.broker.internal.orders.LimitPrice;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
@@ -50,7 +51,9 @@ public final class Views {
                 .put("average_price", decimal(order.averagePriceMicros()))
                 .put("commission", decimal(order.commissionMicros()))
                 .put("reason", order.reason());
-        return order.limitPriceMicros() == 0 ? json : json.put("limit_price", decimal(order.limitPriceMicros()));
+        return order.limitPriceMicros() == 0
+                ? json
+                : json.put("limit_price", decimal(LimitPrice.micros(order.limitPriceMicros())));
     }
 
     /** Only a fill and its correction have a venue, lots and a price. */

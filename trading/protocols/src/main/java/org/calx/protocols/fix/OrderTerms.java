@@ -12,6 +12,7 @@ import org.calx.broker.client.Instrument;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.client.OrderView;
 import org.calx.broker.client.Series;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.connect.fix.Fields;
 import org.calx.connect.fix.Tag;
 import org.calx.model.Side;
@@ -232,8 +233,7 @@ final class OrderTerms {
         require(
                 message.is(Tag.ORD_TYPE, "2") || message.is(Tag.ORD_TYPE, "4"),
                 Tag.ORD_TYPE + " must be 1, 2, 3, 4 or K");
-        require(message.micros(Tag.PRICE) > 0, Tag.PRICE + " must be above zero");
-        return message.micros(Tag.PRICE);
+        return LimitPrice.of(message.micros(Tag.PRICE));
     }
 
     static void require(boolean condition, String otherwise) {

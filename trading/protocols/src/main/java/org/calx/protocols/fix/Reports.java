@@ -5,6 +5,7 @@ import org.calx.broker.client.BrokerException;
 import org.calx.broker.client.Execution;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.client.OrderView;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.connect.fix.Fields;
 import org.calx.connect.fix.Outgoing;
 import org.calx.connect.fix.Tag;
@@ -39,7 +40,9 @@ final class Reports {
                 .set(Tag.SYMBOL, ascii(view.instrument()))
                 .set(Tag.SIDE, view.side() == Side.BUY ? "1" : "2")
                 .set(Tag.ORD_TYPE, isMarket ? isStop ? "3" : "1" : isStop ? "4" : "2")
-                .setIfAny(Tag.PRICE, view.limitPriceMicros() == 0 ? "" : Views.decimal(view.limitPriceMicros()))
+                .setIfAny(
+                        Tag.PRICE,
+                        view.limitPriceMicros() == 0 ? "" : Views.decimal(LimitPrice.micros(view.limitPriceMicros())))
                 .setIfAny(
                         Tag.TIME_IN_FORCE,
                         order.submitted.map(Reports::timeInForce).orElse(""))

@@ -33,6 +33,7 @@ import org.calx.broker.client.ClientPort;
 import org.calx.broker.client.Execution;
 import org.calx.broker.client.OrderRequest;
 import org.calx.broker.client.OrderView;
+import org.calx.broker.internal.orders.LimitPrice;
 import org.calx.model.Side;
 import org.calx.protocols.client.Follower;
 import org.calx.protocols.client.Views;
@@ -167,16 +168,15 @@ final class BrokerService {
                 parameters);
     }
 
-    /** A limit of zero is rejected: inside the broker zero means a market order. */
     private static long limit(Message request) {
         String price = text(request, "limit_price");
         require(
-                price.isEmpty()
-                        || price.matches("\\d{1,12}(\\.\\d{1,6}0{0,12})?") && new BigDecimal(price).signum() > 0,
-                "limit_price must be a decimal above zero with at most six places, or empty for a market order");
+                price.isEmpty() || price.matches("-?\\d{1,12}(\\.\\d{1,6}0{0,12})?"),
+                "limit_price must be a decimal with at most six places, or empty for a market order");
         return price.isEmpty()
                 ? 0
-                : new BigDecimal(price).movePointRight(MICRO_DIGITS).longValueExact();
+                : LimitPrice.of(
+                        new BigDecimal(price).movePointRight(MICRO_DIGITS).longValueExact());
     }
 
     private static String text(Message message, String field) {

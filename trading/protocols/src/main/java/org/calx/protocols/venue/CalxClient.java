@@ -73,7 +73,7 @@ final class CalxClient implements RpcAdapter.Listener, RpcTrading.Session, AutoC
         trading = new RpcTrading(this, venue, shared.rows(), shared.names(), rates.trading, true);
         ledger = new CalxLedger(venue, shared.names(), shared.currency());
         corrections = new CalxCorrections(venue, shared.rows());
-        funding = new CalxFunding(shared.mainVenue(), shared.currency());
+        funding = new CalxFunding(shared.mainVenue(), venue, shared.currency());
     }
 
     void poll(long timeNs) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -192,17 +193,28 @@ final class CalxFollower {
 
     private void report(Findings found, List<VenueNews.Row> log, Consumer<VenueNews> listener) {
         List<Series> changed = new ArrayList<>();
+        Map<String, List<VenueNews.Part>> parts = new TreeMap<>();
+        Set<String> wanted = new HashSet<>();
+        found.live.forEach(
+                row -> RpcRows.series(row).filter(this::isWanted).ifPresent(series -> wanted.add(series.name())));
         for (Contract row : found.live) {
             RpcRows.series(row)
                     .filter(this::isWanted)
+                    .filter(_ -> RpcRows.legs(row).stream().allMatch(leg -> wanted.contains(leg.symbol())))
                     .filter(series -> !series.equals(reported.put(series.name(), series)))
                     .ifPresent(series -> {
                         rows.list(row);
                         changed.add(series);
+                        if (!RpcRows.isMonth(row)) {
+                            parts.put(
+                                    series.name(),
+                                    RpcRows.isSpread(row) ? RpcRows.legs(row) : CalxParts.of(row, found.live));
+                        }
                         port.onListed(series.name());
                     });
         }
         if (!changed.isEmpty()) {
+            listener.accept(new VenueNews.Composed(parts));
             listener.accept(new VenueNews.Listed(changed));
         }
         if (!log.isEmpty()) {

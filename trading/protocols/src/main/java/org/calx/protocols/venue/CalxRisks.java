@@ -56,6 +56,7 @@ final class CalxRisks {
         List<Series> live = rows.symbols().stream()
                 .filter(symbol -> !rows.isExpired(symbol))
                 .map(rows::instrument)
+                .filter(row -> !RpcRows.isSpread(row))
                 .flatMap(row -> RpcRows.series(row).stream())
                 .toList();
         Map<String, VenueNews.Risk> changed = new TreeMap<>();
@@ -122,6 +123,7 @@ final class CalxRisks {
     private CompletableFuture<Long> calendarMicros(String product, List<Series> live) {
         List<String> months = live.stream()
                 .filter(series -> !series.isOption() && series.product().equals(product))
+                .filter(series -> RpcRows.isMonth(rows.instrument(series.name())))
                 .sorted(Comparator.comparingLong(Series::lastTradingDay))
                 .map(Series::name)
                 .limit(2)

@@ -2,6 +2,8 @@ package org.calx.protocols.venue;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.orders.RejectCause;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueCorrection;
 import org.calx.broker.venue.VenueFill;
@@ -41,6 +43,9 @@ final class FixFills {
         // Before the session counts the message, so that a crash has it sent again.
         log.sync();
         fills.forEach(listener::onFill);
+        if (message.cause() == OrderReport.Cause.MARKET_CLOSED) {
+            listener.onNews(new VenueNews.Rejected(id, RejectCause.UNAVAILABLE));
+        }
         ChildReport report = new ChildReport(
                 id,
                 status,

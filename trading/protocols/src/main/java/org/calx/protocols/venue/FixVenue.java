@@ -289,7 +289,8 @@ final class FixVenue implements VenuePort, FixAdapter.Listener {
     @Override
     public void send(ChildOrder order) {
         if (!adapter.isLoggedOn() || !throttle.tryAcquire(nowNs)) {
-            listener.onReport(VenueSettings.notSent(order, adapter.isLoggedOn() ? "rate limit" : "not connected"));
+            listener.onReport(
+                    VenueSettings.notSent(listener, order, adapter.isLoggedOn() ? "rate limit" : "not connected"));
             return;
         }
         long sequence = adapter.orders()

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.broker.internal.VenueNews;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueFill;
@@ -149,19 +150,30 @@ final class RpcReconciliation {
         long fromMs = TimeUnit.NANOSECONDS.toMillis(order.sentNs()) - CLOCK_SKEW_MS;
         boolean isOld = !isCalx && TimeUnit.NANOSECONDS.toMillis(nowNs) - fromMs > RECENT_MS;
         Map<String, VenueFill> found = new LinkedHashMap<>();
-        return page(order, fromMs, false, found)
-                .thenCompose(_ -> isOld ? page(order, fromMs, true, found) : CompletableFuture.completedFuture(null))
-                .thenRun(() -> {
-                    if (!found.isEmpty()) {
-                        reports.put(order.id(), new ChildReport(order.id(), ChildReport.Status.DONE, lots(found), ""));
-                        fills.addAll(found.values());
-                    }
-                });
+        List<VenueNews.Part> legs = RpcRows.legs(rows.instrument(order.symbol()));
+        boolean hasLegs =
+                !legs.isEmpty() && legs.stream().allMatch(leg -> rows.symbols().contains(leg.symbol()));
+        List<VenueNews.Part> parts = hasLegs ? legs : List.of(new VenueNews.Part(order.symbol(), 1));
+        CompletableFuture<Void> read = CompletableFuture.completedFuture(null);
+        for (VenueNews.Part part : parts) {
+            read = read.thenCompose(_ -> page(order, part.symbol(), fromMs, false, found))
+                    .thenCompose(_ -> isOld
+                            ? page(order, part.symbol(), fromMs, true, found)
+                            : CompletableFuture.completedFuture(null));
+        }
+        return read.thenRun(() -> {
+            long lots = lots(found)
+                    / parts.stream().mapToLong(part -> Math.abs(part.lots())).sum();
+            if (!found.isEmpty()) {
+                reports.put(order.id(), new ChildReport(order.id(), ChildReport.Status.DONE, lots, ""));
+                fills.addAll(found.values());
+            }
+        });
     }
 
     private CompletableFuture<Void> page(
-            ChildOrder order, long fromMs, boolean isHistory, Map<String, VenueFill> found) {
-        return venue.tradesInInstrument(order.symbol(), isHistory, fromMs, trade -> collect(trade, order.id(), found))
+            ChildOrder order, String symbol, long fromMs, boolean isHistory, Map<String, VenueFill> found) {
+        return venue.tradesInInstrument(symbol, isHistory, fromMs, trade -> collect(trade, order.id(), found))
                 .thenAccept(isWhole -> {
                     if (!isWhole) {
                         throw new IllegalStateException("one millisecond has more trades than fit in a response");

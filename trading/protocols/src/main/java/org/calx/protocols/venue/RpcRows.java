@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.calx.broker.client.Series;
 import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.orders.ExecutionId;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.VenueBook;
 import org.calx.broker.venue.VenueFill;
@@ -47,11 +48,11 @@ final class RpcRows {
         return Optional.empty();
     }
 
-    /** A Calx month future or option, or empty for whatever the broker cannot settle by itself. */
+    /** A Calx future, spread or option, or empty for whatever the broker cannot settle by itself. */
     static Optional<Series> series(Contract row) {
         if (!row.isCalx()
-                || !row.isFuture() && !row.isOption()
-                || !"month".equals(row.text("settlement_period"))
+                || !row.isFuture() && !row.isOption() && !isSpread(row)
+                || CalxParts.months(row) == 0
                 || row.row().has("delivery")) {
             return Optional.empty();
         }
@@ -59,7 +60,7 @@ final class RpcRows {
         return Optional.of(new Series(
                 row.symbol(),
                 row.text("price_index"),
-                row.isFuture() ? Series.Kind.FUTURE : option,
+                row.isOption() ? option : Series.Kind.FUTURE,
                 row.currency(),
                 row.size().longValue(),
                 Micros.of(row.tick()),
@@ -71,9 +72,28 @@ final class RpcRows {
                 TimeUnit.MILLISECONDS.toDays(row.expiryMs())));
     }
 
+    /** Returns a spread's legs, and nothing for another instrument. */
+    static List<VenueNews.Part> legs(Contract row) {
+        return row.row()
+                .path("legs")
+                .valueStream()
+                .map(leg -> new VenueNews.Part(symbol(leg), leg.path("amount").asLong()))
+                .toList();
+    }
+
+    static boolean isSpread(Contract row) {
+        return row.row().has("legs");
+    }
+
+    /** Whether it is a future or an option on one month. */
+    static boolean isMonth(Contract row) {
+        return !isSpread(row) && CalxParts.months(row) == 1;
+    }
+
     /** What the broker checks its configuration against; empty at Deribit, whose sizes are not per lot. */
     static Optional<VenueNews> terms(Contract row) {
         return series(row)
+                .filter(_ -> isMonth(row))
                 .<VenueNews>map(series -> new VenueNews.Listed(List.of(series)))
                 .or(() -> row.isCalx()
                         ? Optional.of(new VenueNews.Sized(row.symbol(), Micros.of(row.size())))
@@ -142,7 +162,7 @@ final class RpcRows {
     VenueFill fill(Trade trade) {
         return new VenueFill(
                 childId(trade),
-                trade.id(),
+                new ExecutionId(trade.id(), trade.row().has("combo_id") ? trade.symbol() : "").encode(),
                 lots(trade, trade.amount()),
                 Micros.of(trade.price()),
                 trade.hasFeeIn(instrument(trade.symbol()).currency()) ? trade.feeMicros() : VenueFill.FEE_UNKNOWN);

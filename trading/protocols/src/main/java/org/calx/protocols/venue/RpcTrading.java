@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.orders.RejectCause;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.ClientAccounts;
@@ -28,6 +29,14 @@ final class RpcTrading implements ClientAccounts.Orders {
 
     /** Errors that do not say whether the order was entered: no code, general and internal errors, a timeout, an unknown outcome, a known id. */
     private static final Set<Integer> UNDECIDED = Set.of(0, -32_603, -32_000, 10_001, 11_094, 13_888, 20_005, 20_021);
+
+    /** Errors of a closed, halted or overloaded market, of a rate limit, and of a missing reference price or risk array. */
+    private static final Set<Integer> UNAVAILABLE = Set.of(
+            10_012, 10_019, 10_028, 10_040, 10_041, 10_047, 11_051, 13_019, 13_028, 20_001, 20_019, 20_024, 20_034,
+            20_036);
+
+    private static final int NOT_ENOUGH_FUNDS = 10_009;
+    private static final int WRONG_PHASE = 20_014;
 
     /** The connection that it uses. */
     interface Session {
@@ -122,7 +131,7 @@ final class RpcTrading implements ClientAccounts.Orders {
                         ? "not listed"
                         : throttle.tryAcquire(session.nowNs()) ? null : "rate limit";
         if (obstacle != null) {
-            session.listener().onReport(VenueSettings.notSent(order, obstacle));
+            session.listener().onReport(VenueSettings.notSent(session.listener(), order, obstacle));
             return;
         }
         session.orDisconnect(place(order, effect).handle((result, error) -> {
@@ -160,11 +169,20 @@ final class RpcTrading implements ClientAccounts.Orders {
         return !error.isLost() && !UNDECIDED.contains(error.code());
     }
 
+    private static RejectCause cause(int code) {
+        return switch (code) {
+            case NOT_ENOUGH_FUNDS -> RejectCause.NO_FUNDS;
+            case WRONG_PHASE -> RejectCause.WRONG_PHASE;
+            default -> UNAVAILABLE.contains(code) ? RejectCause.UNAVAILABLE : RejectCause.OTHER;
+        };
+    }
+
     private void onError(ChildOrder order, RpcException error) {
         if (error.isOverRate()) {
             throttle.penalize(session.nowNs());
         }
         if (isRejection(error)) {
+            session.listener().onNews(new VenueNews.Rejected(order.id(), cause(error.code())));
             session.listener().onReport(new ChildReport(order.id(), ChildReport.Status.REJECTED, 0, error.text()));
         }
     }

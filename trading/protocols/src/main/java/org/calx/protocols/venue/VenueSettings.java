@@ -4,8 +4,11 @@ import java.math.BigDecimal;
 import java.util.Optional;
 import java.util.function.LongFunction;
 import org.calx.app.config.ConfigFile;
+import org.calx.broker.internal.VenueNews;
+import org.calx.broker.internal.orders.RejectCause;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
+import org.calx.broker.venue.VenueListener;
 import org.calx.connect.internal.LimitOrder;
 import org.calx.connect.internal.Micros;
 import org.calx.maker.Notices;
@@ -53,7 +56,9 @@ final class VenueSettings {
                 amount.apply(Math.min(lots, order.minLots())));
     }
 
-    static ChildReport notSent(ChildOrder order, String why) {
+    /** Gives the listener the cause of an order that could not be sent, and returns the report that must follow. */
+    static ChildReport notSent(VenueListener listener, ChildOrder order, String why) {
+        listener.onNews(new VenueNews.Rejected(order.id(), RejectCause.UNAVAILABLE));
         return new ChildReport(order.id(), ChildReport.Status.REJECTED, 0, "not sent: " + why);
     }
 }

@@ -173,9 +173,9 @@ final class VnpyVenue implements VenuePort, SidecarAdapter.Listener {
     @Override
     public void sendFor(String client, ChildOrder order, boolean closes) {
         if (!venue.isReady()) {
-            listener.onReport(VenueSettings.notSent(order, "not connected"));
+            listener.onReport(VenueSettings.notSent(listener, order, "not connected"));
         } else if (!throttle.tryAcquire(System.nanoTime())) {
-            listener.onReport(VenueSettings.notSent(order, "over the rate limit"));
+            listener.onReport(VenueSettings.notSent(listener, order, "over the rate limit"));
         } else {
             boolean isImmediate = order.type() != ChildOrder.Type.LIMIT;
             venue.order(

@@ -118,7 +118,7 @@ final class XchangeVenue implements VenuePort {
         long queuedNs = System.nanoTime();
         requests.add(() -> {
             if (!isConnected || System.nanoTime() - queuedNs > MAX_QUEUED_NS) {
-                reject(VenueSettings.notSent(order, isConnected ? "the venue is too slow" : "not connected"));
+                reject(VenueSettings.notSent(listener, order, isConnected ? "the venue is too slow" : "not connected"));
             } else {
                 place(order);
             }

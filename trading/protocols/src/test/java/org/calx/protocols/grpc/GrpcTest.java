@@ -76,7 +76,7 @@ class GrpcTest {
                     .hasMessageStartingWith("ALREADY_EXISTS");
             for (String bad : List.of(
                     ORDER.replace("g1", ""),
-                    ORDER.replace("2.52", "0"),
+                    ORDER.replace("g1", "g2").replace("2.52", "0"),
                     ORDER.replace("2.52", "1e9"),
                     ORDER.replace("'buy'", "''"))) {
                 assertThatThrownBy(() -> call(acme, "PlaceOrder", bad).next())

@@ -258,7 +258,7 @@ final class BrokerClients {
         }
     }
 
-    private static Map<String, Integer> lots(Iterable<JsonNode> accounts) {
+    static Map<String, Integer> lots(Iterable<JsonNode> accounts) {
         Map<String, Integer> lots = new TreeMap<>();
         accounts.forEach(each -> each.get("positions")
                 .forEachEntry((name, position) -> lots.merge(name, whole(position, "lots"), Integer::sum)));

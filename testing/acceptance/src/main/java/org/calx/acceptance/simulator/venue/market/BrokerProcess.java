@@ -26,21 +26,25 @@ final class BrokerProcess implements AutoCloseable {
 
     private final World world;
 
-    BrokerProcess(World world, Customer account, String product) {
+    BrokerProcess(World world, Customer account, String product, String... settings) {
         this.world = world;
-        Path file = world.setup().write("broker.conf", """
+        Path file = world.setup()
+                .write(
+                        "broker.conf",
+                        """
                 operator-secret = %s, currency = %s, http = "%s", data = %s
                 policy.house-fills-exits = true
                 venues.calx { type = calx, follow = true, url = "%s", key = "%s", secret = "%s", products = [%s] }
                 """.formatted(
-                        SECRET,
-                        world.setup().currency(),
-                        ADDRESS,
-                        account.name(),
-                        world.venue().url(),
-                        account.clientId(),
-                        account.secret(),
-                        product));
+                                                SECRET,
+                                                world.setup().currency(),
+                                                ADDRESS,
+                                                account.name(),
+                                                world.venue().url(),
+                                                account.clientId(),
+                                                account.secret(),
+                                                product)
+                                + String.join("\n", settings));
         world.venue().parts().add(PART, POLL, () -> Main.execute("broker", "run", file.toString()));
         world.venue().runFor(CATCH_UP);
     }
