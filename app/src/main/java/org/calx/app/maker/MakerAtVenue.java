@@ -172,8 +172,12 @@ final class MakerAtVenue {
         try (connected;
                 SessionLog log = new SessionLog(config.recordings(), settings, config.rules())) {
             Venue venue = connected.venue();
+            if (config.recordsFlow()) {
+                venue.keepFlow();
+            }
             DecisionLog watched = config.page().isPresent() ? desk.watch(log) : log;
             Maker maker = new Maker(settings, config.rules(), venue, config.pace(), watched, desk::tell);
+            maker.keepProfitIn(config.recordings());
             hardware.map(Hardware::pipeline).ifPresent(maker::quoteWith);
             long toldNs = Environment.nanoTime();
             while (end.getCount() > 0 && !venue.isReplaced()) {

@@ -78,9 +78,6 @@ final class MakerVenues implements AutoCloseable {
         client.addReader(mirror);
         CalxVenue venue = new CalxVenue(
                 client, mirror, config.account(), config.settings().products(), config.protection());
-        if (config.recordsFlow()) {
-            venue.keepFlow();
-        }
         if (standsBy) {
             venue.standBy(connection.recentEvent());
         }

@@ -31,6 +31,7 @@ public final class AccountView {
     private static final int MAX_MASS_CANCELS = 256;
     private static final int FUND_PARTS = Currency.count();
     private static final int REQUIREMENTS = 2 * Currency.count();
+    private static final int TRANSFERS = 3 * Currency.count();
 
     public final int accountId;
     public final String name;
@@ -42,8 +43,8 @@ public final class AccountView {
     private Map<Integer, Transaction> fundings = Collections.emptyMap();
     private Map<Integer, PositionView> positions = Collections.emptyMap();
 
-    /** Balances, fund parts and requirements by currency: one array, since a million accounts' objects are what the collector copies. */
-    private final long[] moneyMicros = new long[REQUIREMENTS + Currency.count()];
+    /** Balances, fund parts, requirements and transfers by currency: one array, since a million accounts' objects are what the collector copies. */
+    private final long[] moneyMicros = new long[TRANSFERS + Currency.count()];
 
     private int currencyBits;
     private Map<Currency, MarginCallView> calls = Collections.emptyMap();
@@ -192,6 +193,15 @@ public final class AccountView {
     void setBalance(Currency currency, long micros) {
         moneyMicros[currency.ordinal()] = micros;
         currencyBits |= 1 << currency.ordinal();
+    }
+
+    void addTransfer(Currency currency, long micros) {
+        moneyMicros[TRANSFERS + currency.ordinal()] += micros;
+    }
+
+    /** The net cash that has come in other than by trading since this mirror began, such as deposits less withdrawals and holds. */
+    public long netTransfersMicros(Currency currency) {
+        return moneyMicros[TRANSFERS + currency.ordinal()];
     }
 
     void setFundPart(Currency currency, long micros) {

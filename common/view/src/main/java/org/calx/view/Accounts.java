@@ -2,9 +2,11 @@ package org.calx.view;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.calx.api.event.ExchangeEvent;
@@ -13,6 +15,7 @@ import org.calx.margin.internal.Guarantee;
 import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.Currency;
 import org.calx.model.FundPart;
+import org.calx.model.JournalKind;
 import org.calx.model.MarginCallStatus;
 
 /** The accounts: applies the events of clearing to their positions, balances and requirements. */
@@ -25,6 +28,20 @@ public final class Accounts {
 
     /** The ledger account of the house's capital. */
     private static final int CAPITAL = -5;
+
+    /** The entries that move cash without being a profit or loss of trading. */
+    private static final Set<JournalKind> TRANSFERS = EnumSet.of(
+            JournalKind.DEPOSIT,
+            JournalKind.WITHDRAWAL,
+            JournalKind.TRANSFER,
+            JournalKind.COLLATERAL,
+            JournalKind.COLLATERAL_TAKEN,
+            JournalKind.FUND_CONTRIBUTION,
+            JournalKind.MEMBER_GUARANTEE,
+            JournalKind.ESCROW,
+            JournalKind.DELIVERY_PAYMENT,
+            JournalKind.HOLD,
+            JournalKind.HOLD_PAYMENT);
 
     private final AccountTable byId = new AccountTable();
     private final Map<Integer, Long> disconnectGraceNs = new ConcurrentHashMap<>();
@@ -196,6 +213,10 @@ public final class Accounts {
     void posted(ExchangeEvent.Posted event) {
         setBalance(event.debitAccountId(), event.currency(), event.debitBalanceMicros());
         setBalance(event.creditAccountId(), event.currency(), event.creditBalanceMicros());
+        if (TRANSFERS.contains(event.kind())) {
+            find(event.debitAccountId()).ifPresent(payer -> payer.addTransfer(event.currency(), -event.amountMicros()));
+            find(event.creditAccountId()).ifPresent(payee -> payee.addTransfer(event.currency(), event.amountMicros()));
+        }
     }
 
     private void setBalance(int ledgerAccountId, Currency currency, long micros) {

@@ -61,7 +61,7 @@ public final class FillReplay implements RecordingReader.Listener {
         long[] latenciesNs = replay.orders.latenciesNs();
         if (latenciesNs.length == 0) {
             throw new IllegalArgumentException(
-                    "no command was recorded with its answer; that needs record-flow = true");
+                    "no command was recorded with its answer; that needs record-flow = true on a direct connection");
         }
         List<FillReport.Row> rows = new ArrayList<>();
         for (Month month : replay.lastSeen.values()) {

@@ -70,7 +70,13 @@ public final class CalxVenue implements Venue {
 
     private void protect(long timestampNs, ExchangeEvent event) {
         mirrored.setTime(timestampNs);
-        if (event instanceof ExchangeEvent.Trade trade && trade.restingAccountId() == accountId) {
+        if (event instanceof ExchangeEvent.Trade trade
+                && trade.restingAccountId() == accountId
+                && mirror.accounts()
+                        .get(accountId)
+                        .openOrder(trade.restingOrderId())
+                        .map(orders::isQuote)
+                        .orElse(true)) {
             mirrored.fill(trade.instrumentId(), -trade.aggressorSide().sign() * trade.quantityLots());
         } else if (event instanceof ExchangeEvent.QuoteGroupFrozen frozen
                 && frozen.accountId() == accountId

@@ -87,7 +87,7 @@ public sealed interface Decision {
         }
     }
 
-    /** A log line of the venue connector, such as a rejection. It is printed and not recorded, because no strategy decided it. */
+    /** A log line. One of the venue connector, such as a rejection, is not recorded, because no strategy decided it. */
     record Notice(String text) implements Decision {}
 
     /** A business date is over. */

@@ -84,6 +84,13 @@ final class ExchangeOrders implements OrderPort, EventReader {
                 && grouped.join().reason() == RejectReason.NONE;
     }
 
+    /** Returns whether an order of the account is the maker's quote, and not one that its owner has sent. */
+    boolean isQuote(OrderView order) {
+        return grouped == null
+                || !hasMassQuotes()
+                || order.quoteGroup() == grouped.join().reference();
+    }
+
     /** Sets the time by a clock that never goes back. */
     void setTime(long newNowNs) {
         nowNs = newNowNs;

@@ -69,10 +69,11 @@ public record FlowSettings(Mode mode, double maxShift, FlowModel model) {
         }
     }
 
-    /** @throws WrongParameter unless it is off; external venues do not report single orders */
+    /** @throws WrongParameter unless it is off */
     public void requireOff() {
         if (isOn()) {
-            throw new WrongParameter("flow.mode", "needs order-by-order data, which only a Calx cluster gives");
+            throw new WrongParameter(
+                    "flow.mode", "needs the trades of others: connect directly or with type = deribit");
         }
     }
 }

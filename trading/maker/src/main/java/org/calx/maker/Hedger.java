@@ -2,24 +2,41 @@ package org.calx.maker;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.model.Side;
+import org.calx.pricing.vanilla.Black76;
 
 /**
  * Keeps each month's delta inside a band by trading its future: from outside it trades back to the middle between the edge and zero, because
  * each trade costs the spread. Flattening leaves no band, and closes the options as well.
  *
  * <p>Across months the band is for a product's months together, which are hedged where the spread is least; each has a wider band of its own.
+ *
+ * <p>No order goes beyond a bound around its value, so an empty or hostile book cannot set the price.
  */
 final class Hedger {
     /** With fewer days left a month is being fixed: it moves less and less with the others, and is hedged alone. */
     private static final int FIXING_DAYS = 31;
 
+    /** The price bound's max distance from the value, as a share of the future's price. */
+    private static final double MAX_FUTURE_SHARE = 0.05;
+
+    /** The price bound's max distance from an option's value, as a share of that value. */
+    private static final double MAX_OPTION_SHARE = 0.25;
+
     private final MakerSettings settings;
+
+    /** By option, the volatility when its closing began. Later marks may follow the closing trades themselves. */
+    private final Map<Integer, Double> closingVolatilities = new HashMap<>();
+
+    /** The instruments whose last order the price bound has held back. */
+    private final Set<Integer> heldBack = new HashSet<>();
 
     Hedger(MakerSettings settings) {
         this.settings = settings;
@@ -30,10 +47,13 @@ final class Hedger {
         List<Decision> decisions = new ArrayList<>();
         for (MonthValues values : chain.months()) {
             boolean isFlattened = flattened.contains(values);
-            if (isFlattened || !closing.isEmpty()) {
-                values.month().options().stream()
-                        .filter(option -> isFlattened || closing.contains(option.instrumentId()))
-                        .forEach(option -> close(decisions, values.month(), option));
+            for (int i = 0; i < values.size(); i++) {
+                int id = values.option(i).instrumentId();
+                if (values.option(i).holding().lots() != 0 && (isFlattened || closing.contains(id))) {
+                    close(decisions, values, i);
+                } else if (!closingVolatilities.isEmpty()) {
+                    closingVolatilities.remove(id);
+                }
             }
         }
         double monthBand = settings.tactics().monthBandLots();
@@ -49,7 +69,8 @@ final class Hedger {
             double delta = values.deltaLots();
             int before = decisions.size();
             if (Math.abs(delta) > band) {
-                hedge(decisions, values.month(), delta, Math.round(Math.abs(delta) - band / 2));
+                double valueTicks = flattened.contains(values) ? markTicks(values.month()) : forwardTicks(values);
+                hedge(decisions, values.month(), valueTicks, delta, Math.round(Math.abs(delta) - band / 2));
             }
             if (pooled.contains(values)
                     && (decisions.size() > before || values.month().isBusy())) {
@@ -83,7 +104,12 @@ final class Hedger {
                 .ifPresent(cheapest -> {
                     long lots = Math.round(
                             (Math.abs(units) - bandUnits / 2) / cheapest.month().unitsPerLot());
-                    hedge(decisions, cheapest.month(), units, Math.min(lots, roomLots(cheapest, units)));
+                    hedge(
+                            decisions,
+                            cheapest.month(),
+                            forwardTicks(cheapest),
+                            units,
+                            Math.min(lots, roomLots(cheapest, units)));
                 });
     }
 
@@ -92,32 +118,54 @@ final class Hedger {
         return (long) Math.floor(settings.tactics().monthBandLots() / 2 + Math.signum(delta) * month.deltaLots());
     }
 
-    private void hedge(List<Decision> decisions, Month month, double delta, long lots) {
+    private static double markTicks(Month month) {
+        return (double) month.markMicros() / month.tickMicros();
+    }
+
+    private static double forwardTicks(MonthValues values) {
+        return values.forward() / values.tickSize();
+    }
+
+    private void hedge(List<Decision> decisions, Month month, double valueTicks, double delta, long lots) {
         if (month.isOpen() && !month.isBusy() && lots > 0) {
-            take(
-                    decisions,
-                    month.instrumentId(),
-                    delta > 0 ? Side.SELL : Side.BUY,
-                    month.bidTicks(),
-                    month.askTicks(),
-                    lots);
+            Side side = delta > 0 ? Side.SELL : Side.BUY;
+            long bestTicks = side == Side.BUY ? month.askTicks() : month.bidTicks();
+            double boundTicks = valueTicks + side.sign() * MAX_FUTURE_SHARE * Math.abs(valueTicks);
+            take(decisions, month, new Decision.Take(month.instrumentId(), side, bestTicks, lots), boundTicks);
         }
     }
 
-    private void close(List<Decision> decisions, Month month, Option option) {
-        long lots = option.holding().lots();
-        boolean isBusy = option.bid().isBusy() || option.ask().isBusy();
-        if (month.isOpen() && !isBusy && lots != 0) {
+    private void close(List<Decision> decisions, MonthValues values, int i) {
+        Month month = values.month();
+        Option option = values.option(i);
+        double volatility = closingVolatilities.computeIfAbsent(option.instrumentId(), _ -> values.volatility(i));
+        if (month.isOpen() && !option.bid().isBusy() && !option.ask().isBusy()) {
+            long lots = option.holding().lots();
             Side side = lots > 0 ? Side.SELL : Side.BUY;
-            take(decisions, option.instrumentId(), side, option.bidTicks(), option.askTicks(), Math.abs(lots));
+            long bestTicks = side == Side.BUY ? option.askTicks() : option.bidTicks();
+            double strikeTicks = values.strike(i) / values.tickSize();
+            double valueTicks =
+                    Black76.price(values.type(i), markTicks(month), strikeTicks, values.years(i), volatility, 0);
+            double roomTicks = Math.min(MAX_OPTION_SHARE * valueTicks, MAX_FUTURE_SHARE * markTicks(month));
+            Decision.Take atBest = new Decision.Take(option.instrumentId(), side, bestTicks, Math.abs(lots));
+            take(decisions, month, atBest, valueTicks + side.sign() * roomTicks);
         }
     }
 
-    private void take(List<Decision> decisions, int instrumentId, Side side, long bidTicks, long askTicks, long lots) {
-        long opposite = side == Side.BUY ? askTicks : bidTicks;
-        if (opposite != Month.NO_PRICE) {
-            long limit = opposite + side.sign() * settings.hedgeSlipTicks();
-            decisions.add(new Decision.Take(instrumentId, side, limit, lots));
+    /** Adds an order up to the slip beyond the best price or the bound, whichever is nearer, if that reaches the best price. */
+    private void take(List<Decision> decisions, Month month, Decision.Take atBest, double boundTicks) {
+        if (atBest.limitTicks() == Month.NO_PRICE || Double.isNaN(boundTicks)) {
+            return;
+        }
+        int sign = atBest.side().sign();
+        long beyondTicks = Math.max(0, sign * (atBest.limitTicks() - Math.round(boundTicks)));
+        if (beyondTicks <= settings.hedgeSlipTicks()) {
+            long limitTicks = atBest.limitTicks() + sign * (settings.hedgeSlipTicks() - beyondTicks);
+            decisions.add(new Decision.Take(atBest.instrumentId(), atBest.side(), limitTicks, atBest.lots()));
+            heldBack.remove(atBest.instrumentId());
+        } else if (heldBack.add(atBest.instrumentId())) {
+            decisions.add(new Decision.Notice(month.expiry().name() + ": an order to " + atBest.side() + " "
+                    + atBest.lots() + " waits, because the best price is beyond the price bound"));
         }
     }
 }

@@ -101,7 +101,7 @@ public record Limit(Kind kind, String name, double most, Action action) {
         STOP,
         /** No quotes are left. */
         CANCEL,
-        /** No quotes are left, and all positions are closed against others' orders. */
+        /** No quotes are left, and all positions are closed against others' orders within a price bound. */
         FLATTEN;
 
         /** As people write it. */

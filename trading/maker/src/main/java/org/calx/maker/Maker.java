@@ -1,5 +1,6 @@
 package org.calx.maker;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 import org.calx.maker.Picture.Month;
@@ -26,6 +27,7 @@ public final class Maker {
     private MakerSettings settings;
     private MakerSettings changed;
     private Consumer<Desk> viewer;
+    private ProfitFile profitFile;
     private List<Month> months = List.of();
     private long[] seenTicks = {};
     private boolean hasExplainedIdle;
@@ -61,6 +63,12 @@ public final class Maker {
     public void quoteWith(QuotePipeline pipeline) {
         strategy.quoteWith(pipeline);
         isFixedPoint = true;
+    }
+
+    /** Carries the date's profit over restarts, in a file in the folder of its recordings. Call it before any work. */
+    public void keepProfitIn(Path folder) {
+        String kind = settings.tactics().futures().isOn() ? "futures" : "options";
+        profitFile = new ProfitFile(folder.resolve(String.join("-", settings.products()) + "-" + kind + ".profit"));
     }
 
     /** Whether it has begun to send. */
@@ -143,13 +151,27 @@ public final class Maker {
             if (isFixedPoint) {
                 log.addFixedPoint();
             }
+            if (profitFile != null) {
+                profitFile.resume(picture).forEach(earlier -> decide(earlier, List.of()));
+            }
         }
         if (changed != null) {
             log.addSettings(changed);
             strategy.change(changed);
             changed = null;
         }
-        List<Flow> flow = observeFlow();
+        decide(picture, observeFlow());
+        if (profitFile != null) {
+            profitFile.save(picture, strategy.profitMicros());
+        }
+        if (viewer != null) {
+            viewer.accept(strategy.desk());
+            viewer = null;
+        }
+        return 1;
+    }
+
+    private void decide(Picture picture, List<Flow> flow) {
         List<Decision> decisions = strategy.decide(picture);
         venue.quote(strategy.quotes());
         for (Decision decision : decisions) {
@@ -160,6 +182,7 @@ public final class Maker {
                         Decision.DayEnded _,
                         Decision.EventChanged _,
                         Decision.ProtectionChanged _,
+                        Decision.Notice _,
                         Decision.Proposed _ -> told.accept(decision);
                 default -> {
                     // A quote, which is sent.
@@ -168,11 +191,6 @@ public final class Maker {
         }
         log.addFlow(flow);
         log.add(picture, decisions);
-        if (viewer != null) {
-            viewer.accept(strategy.desk());
-            viewer = null;
-        }
-        return 1;
     }
 
     private List<Flow> observeFlow() {

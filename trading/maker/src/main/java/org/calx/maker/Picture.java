@@ -12,7 +12,7 @@ import org.calx.model.Side;
  * @param businessDay the market's date, days since 1970-01-01
  * @param equityMicros cash, what futures have gained and what options are worth, at the marks
  * @param feesMicros fees paid since the first picture
- * @param depositedMicros deposits less withdrawals since then
+ * @param depositedMicros a running sum of the changes in equity that are no profit or loss, such as deposits less withdrawals
  * @param months with their options, the nearest first
  */
 public record Picture(

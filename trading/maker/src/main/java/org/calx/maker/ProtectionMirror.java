@@ -25,7 +25,7 @@ public final class ProtectionMirror {
     }
 
     /** As they were set. */
-    QuoteGroupLimits limits() {
+    public QuoteGroupLimits limits() {
         return limits;
     }
 

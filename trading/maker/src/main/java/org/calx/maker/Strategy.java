@@ -106,9 +106,16 @@ public final class Strategy {
         ChainValues hedged = quotesFutures() ? new ChainValues(flattened) : chain;
         List<Decision> hedges = hedger.hedge(hedged, picture.businessDay(), events.closing(), flattened);
         decisions.addAll(hedges);
-        conduct.count(quotes.orders() + hedges.size(), quotes.cancels());
+        int takes =
+                (int) hedges.stream().filter(Decision.Take.class::isInstance).count();
+        conduct.count(quotes.orders() + takes, quotes.cancels());
         proposals.add(picture.timeNs(), chain, settings.tactics(), decisions);
         return decisions;
+    }
+
+    /** Returns the date's profit by the last picture. */
+    long profitMicros() {
+        return figures.profit.totalMicros();
     }
 
     private boolean quotesFutures() {

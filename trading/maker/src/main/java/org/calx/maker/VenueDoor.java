@@ -17,8 +17,16 @@ public interface VenueDoor {
         return Set.of(Limit.Kind.PREMIUM, Limit.Kind.MARGIN, Limit.Kind.MARGIN_CALL, Limit.Kind.SELF_TRADES);
     }
 
-    /** @throws WrongParameter if a limit or a rule needs what the port cannot tell */
+    /** Returns whether its port reports the trades of others, which the filter of order flow needs. */
+    default boolean reportsTrades() {
+        return false;
+    }
+
+    /** @throws WrongParameter if a limit, a rule or the filter of order flow needs what the port cannot tell */
     default void refuseUntold(MakerSettings settings, List<Rule> rules) {
+        if (!reportsTrades()) {
+            settings.tactics().flow().requireOff();
+        }
         for (Limit.Kind kind : untold()) {
             if (settings.limits().stream().anyMatch(limit -> limit.kind() == kind)) {
                 throw new WrongParameter("limits." + kind.word(), "is not reported by this kind of venue");

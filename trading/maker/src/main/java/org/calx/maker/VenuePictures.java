@@ -41,7 +41,6 @@ final class VenuePictures implements EventReader {
     private long costedNs;
     private long feesMicros;
     private long selfTrades;
-    private long depositedMicros;
 
     VenuePictures(VenueMirror mirror, int accountId, List<String> products) {
         this.mirror = mirror;
@@ -65,10 +64,11 @@ final class VenuePictures implements EventReader {
             when ended.accountId() == accountId && ended.reason() == CancelReason.SELF_MATCH -> selfTrades++;
             case ExchangeEvent.PositionMoved moved when moved.accountId() == accountId -> addMove(moved);
             case ExchangeEvent.InstrumentRemoved removed -> paidTicks.remove(removed.instrumentId());
-            case ExchangeEvent.Posted posted -> {
+            case ExchangeEvent.Posted posted
+            when posted.kind() == JournalKind.TRADING_FEE || posted.kind() == JournalKind.SETTLEMENT_FEE -> {
                 long received = posted.creditAccountId() == accountId ? posted.amountMicros() : 0;
                 long paid = posted.debitAccountId() == accountId ? posted.amountMicros() : 0;
-                add(posted.kind(), received - paid);
+                feesMicros += paid - received;
             }
             default -> {
                 // The mirror keeps the rest.
@@ -88,28 +88,21 @@ final class VenuePictures implements EventReader {
         });
     }
 
-    private void add(JournalKind kind, long micros) {
-        switch (kind) {
-            case TRADING_FEE, SETTLEMENT_FEE -> feesMicros -= micros;
-            case DEPOSIT, WITHDRAWAL -> depositedMicros += micros;
-            default -> {
-                // Part of the profit.
-            }
-        }
-    }
-
     /**
      * The venue as it is now.
      *
      * @param ageNs how long ago it was last heard
      * @param quotesFutures whether it has all months with their own quotes and no options, else the months that have options
      */
-    Picture take(long ageNs, OrderPort orders, ReplyTimes replies, Map<Integer, Owed> owed, boolean quotesFutures) {
+    Picture take(
+            long ageNs, ExchangeOrders orders, ReplyTimes replies, Map<Integer, Owed> owed, boolean quotesFutures) {
         AccountView account = mirror.accounts().get(accountId);
         Map<Integer, OrderView[]> working = new HashMap<>();
         for (OrderView order : account.openOrders()) {
-            working.computeIfAbsent(order.instrument.spec.instrumentId(), _ -> new OrderView[2])[order.side.ordinal()] =
-                    order;
+            if (orders.isQuote(order)) {
+                working.computeIfAbsent(order.instrument.spec.instrumentId(), _ -> new OrderView[2])[
+                        order.side.ordinal()] = order;
+            }
         }
         List<Month> months = new ArrayList<>();
         int businessDay = 0;
@@ -137,7 +130,7 @@ final class VenuePictures implements EventReader {
                 businessDay,
                 equityMicros,
                 feesMicros,
-                depositedMicros,
+                account.netTransfersMicros(currency),
                 anchor(months, account, currency),
                 vitals);
     }

@@ -155,6 +155,12 @@ final class AccountTypes {
                     unit = Units.MONEY)
             Optional<BigDecimal> securedGain,
 
+            @Field(
+                    value =
+                            "A running sum of deposits, withdrawals, holds and other cash that is no P&L. Compare it only within one connection.",
+                    unit = Units.MONEY)
+            Optional<BigDecimal> netTransfers,
+
             @Field(value = "Cash that can be withdrawn now.", unit = Units.MONEY)
             BigDecimal availableWithdrawalFunds,
 

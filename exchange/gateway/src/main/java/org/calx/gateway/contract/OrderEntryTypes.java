@@ -230,7 +230,8 @@ final class OrderEntryTypes {
 
             @Field("With `instrument`.") Optional<String> instrumentName,
             @Field("With `instrument_kind`.") Optional<String> kind,
-            @Field("With `currency` or `instrument_kind`.") Optional<String> currency) {}
+            @Field("With `currency` or `instrument_kind`.") Optional<String> currency,
+            @Field("Only the orders of this MMP group.") Optional<String> mmpGroup) {}
 
     record CancelFilter(
             @Field(

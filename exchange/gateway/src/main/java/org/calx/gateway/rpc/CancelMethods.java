@@ -1,6 +1,7 @@
 package org.calx.gateway.rpc;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -10,6 +11,7 @@ import org.calx.model.OrderSelection;
 import org.calx.model.RejectReason;
 import org.calx.view.InstrumentView;
 import org.calx.view.OrderView;
+import org.calx.view.QuoteGroupView;
 import tools.jackson.databind.JsonNode;
 
 /** Cancelling orders. */
@@ -141,6 +143,11 @@ final class CancelMethods {
                                 "cancel_type",
                                 "must be all, instrument, instrument_kind or currency");
                 };
-        return cancelFound(call, order -> order.quoteGroup() != 0 && wanted.test(order.instrument));
+        Optional<String> name = params.optionalText("mmp_group");
+        return cancelFound(call, order -> {
+            QuoteGroupView group =
+                    context.account(call.identity()).quoteGroups().get(order.quoteGroup());
+            return group != null && name.map(group.name()::equals).orElse(true) && wanted.test(order.instrument);
+        });
     }
 }

@@ -116,6 +116,7 @@ public final class AccountShape {
                 account, currency, account.requirementMicros(currency), Withdrawable.stressMicros(account, currency));
         account.call(currency)
                 .ifPresentOrElse(call -> json.set("margin_call", call(call)), () -> json.putNull("margin_call"));
+        json.put("net_transfers", Json.micros(account.netTransfersMicros(currency)));
         ArrayNode parts = json.putArray("collateral");
         for (CollateralView.Holding holding : account.collateral().holdings().values()) {
             if (holding.kind().terms().covers() == currency) {

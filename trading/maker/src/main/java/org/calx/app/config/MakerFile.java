@@ -93,7 +93,7 @@ public record MakerFile(
             "house",
             "hardware",
             "page");
-    private static final List<String> KEYS_HERE = List.of("members", "host", "sender", "account", "record-flow");
+    private static final List<String> KEYS_HERE = List.of("members", "host", "sender", "account");
 
     private static final Set<String> PROTECTION_KEYS = Set.of("window", "freeze", "lots", "delta", "fills");
 
@@ -153,6 +153,9 @@ public record MakerFile(
             }
         }
         boolean isHere = elsewhere.isEmpty();
+        if (!isHere && !elsewhere.get().reportsTrades() && config.has("record-flow")) {
+            throw config.wrong("record-flow", "needs the trades of others: connect directly or with type = deribit");
+        }
         return new MakerFile(
                 isHere ? config.members() : List.of(),
                 isHere ? config.text("host") : "",

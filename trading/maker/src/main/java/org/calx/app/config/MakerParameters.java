@@ -49,7 +49,6 @@ final class MakerParameters {
         try {
             MakerSettings settings = Parameters.read(texts);
             elsewhere.ifPresent(door -> door.refuseUntold(settings, rules));
-            elsewhere.ifPresent(_ -> settings.tactics().flow().requireOff());
             return settings;
         } catch (WrongParameter e) {
             throw config.wrong(e.key(), e.what());

@@ -4,12 +4,14 @@ import java.net.URI;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.calx.api.internal.env.Environment;
 import org.calx.connect.internal.rpc.Rates;
 import org.calx.connect.internal.rpc.RpcAdapter;
 import org.calx.connect.internal.rpc.RpcQueries;
 import org.calx.connect.rpc.RpcException;
 import org.calx.maker.Decision;
 import org.calx.maker.EmergencyLine;
+import org.calx.maker.Flow;
 import org.calx.maker.Limit;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Notices;
@@ -73,7 +75,12 @@ public final class DeribitVenue implements Port {
 
         @Override
         public Set<Limit.Kind> untold() {
-            return Set.of(Limit.Kind.SELF_TRADES);
+            return Set.of();
+        }
+
+        @Override
+        public boolean reportsTrades() {
+            return true;
         }
 
         @Override
@@ -113,7 +120,7 @@ public final class DeribitVenue implements Port {
     private DeribitVenue(Access access, List<String> products, Tap tap, OrderGate gate) {
         this.access = access;
         this.gate = gate;
-        long startMs = tap.keep("start", System.currentTimeMillis());
+        long startMs = tap.keep("start", Environment.currentTimeMillis());
         isLegacy = tap.isLegacy();
         hasAnchors = tap.hasAnchors();
         policy = access.policy().under(tap);
@@ -142,6 +149,7 @@ public final class DeribitVenue implements Port {
         market.protection.setTime(nowNs);
         notices.setTime(nowNs);
 
+        venue.orders().group().flush();
         int work = venue.poll(nowNs);
         if (refusal != null) {
             throw refusal;
@@ -157,7 +165,7 @@ public final class DeribitVenue implements Port {
     private void refresh() {
         boolean isDeribit = !market.isCalx() && !isLegacy;
         if (listed.isDone() && nowNs - listedNs >= LIST_EVERY_NS) {
-            listed = list().thenCompose(_ -> isDeribit ? askForSummary() : CompletableFuture.completedFuture(null));
+            listed = list().thenCompose(_ -> isDeribit ? askForSummary() : protect());
             listed.whenComplete((_, error) -> {
                 if (error != null && venue.isOpen()) {
                     notices.add(
@@ -213,17 +221,17 @@ public final class DeribitVenue implements Port {
 
     /** Asks for everything that is ours. The channels are subscribed by now, so that nothing is missed in between. */
     private CompletableFuture<?> synchronise(long knownMs) {
-        return venue.queries()
-                .openOrders()
+        return protect()
+                .thenCompose(_ -> venue.queries().openOrders())
                 .thenAccept(market::setOrders)
                 .thenCompose(_ -> venue.queries().positions(RpcQueries.ANY))
                 .thenAccept(market::setPositions)
                 .thenCompose(_ -> askForSummary())
-                .thenCompose(_ -> venue.queries()
-                        .tradesInCurrency(
-                                market.currency(),
-                                market.missedSinceMs(isLegacy ? market.knownMs() : knownMs),
-                                market::addTrade));
+                .thenCompose(_ -> market.addMissedTrades(venue.queries(), isLegacy ? market.knownMs() : knownMs));
+    }
+
+    private CompletableFuture<Void> protect() {
+        return market.hasLedger() ? orders.protect() : CompletableFuture.completedFuture(null);
     }
 
     private CompletableFuture<Void> askForSummary() {
@@ -236,7 +244,8 @@ public final class DeribitVenue implements Port {
     @Override
     public boolean begin(long newNowNs) {
         if (isSynchronised) {
-            cleared = cancelAll();
+            orders.hasBegun = true;
+            cleared = protect().whenComplete((_, error) -> giveUp(error)).thenCompose(_ -> cancelAll());
         }
         return isSynchronised;
     }
@@ -294,6 +303,18 @@ public final class DeribitVenue implements Port {
                     "kill", isKilled ? "the kill switch is on: all quotes are cancelled" : "the kill switch is off");
             cleared = isKilled ? cancelAll() : cleared;
         }
+    }
+
+    @Override
+    public void keepFlow() {
+        // The next listing subscribes to the trades.
+        listedNs -= market.flow.isOn ? 0 : LIST_EVERY_NS;
+        market.flow.isOn = true;
+    }
+
+    @Override
+    public List<Flow> flow() {
+        return market.flow.drain();
     }
 
     @Override
@@ -364,6 +385,7 @@ public final class DeribitVenue implements Port {
 
         @Override
         public void onLost() {
+            market.onLost();
             isSynchronised = false;
         }
 

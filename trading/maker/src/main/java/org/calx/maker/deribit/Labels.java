@@ -10,7 +10,7 @@ final class Labels {
     private static final int MAX_CHARS = 64;
     private static final int MAX_BINARY_CHARS = 16;
 
-    private final String text;
+    final String text;
     /** Legacy sessions numbered each order after the start time of the run. */
     private final boolean isNumbered;
 

@@ -8,8 +8,8 @@ import org.calx.connect.internal.rpc.Trade;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
-import org.calx.maker.ProtectionMirror;
 import org.calx.maker.RecentIds;
+import org.calx.maker.internal.profit.MarkedProfit;
 import org.calx.model.Side;
 
 /** A future or an option as the venue lists it, with its last ticker and what is held. Prices and amounts are in its {@link Grid}. */
@@ -24,6 +24,7 @@ final class Listed implements ListedInstrument {
     private final long expiryMs;
     final Grid grid;
     final Contract contract;
+    final MarkedProfit profit = new MarkedProfit();
     private final int units;
     private final boolean isOption;
     private final boolean isCall;
@@ -36,6 +37,11 @@ final class Listed implements ListedInstrument {
     private final long[] bestTicks = {Month.NO_PRICE, Month.NO_PRICE};
     private final long[] bestLots = {0, 0};
     private long lots;
+    private BigDecimal held = BigDecimal.ZERO;
+
+    /** The part of the held amount whose cost is in {@link #paid}; null before the first picture. */
+    private BigDecimal priced;
+
     private BigDecimal paid = BigDecimal.ZERO;
     private BigDecimal traded = BigDecimal.ZERO;
 
@@ -65,6 +71,7 @@ final class Listed implements ListedInstrument {
         lastTicker = ticker;
         isOpen = ticker.isOpen();
         markMicros = ticker.markMicros();
+        profit.mark(lots * units, markMicros);
         tell(Side.BUY, ticker, RoundingMode.FLOOR);
         tell(Side.SELL, ticker, RoundingMode.CEILING);
     }
@@ -86,30 +93,37 @@ final class Listed implements ListedInstrument {
                 .orElse(Month.NO_PRICE);
     }
 
-    /** Takes in an own trade, once. Parts of lots add up. @return its fee in micros */
-    long addTrade(Trade trade, ProtectionMirror protection) {
-        if (!seenTrades.add(trade.id())) {
-            return 0;
-        }
-        BigDecimal amount = trade.amount();
-        BigDecimal signed = trade.isBuy() ? amount : amount.negate();
+    /** Returns whether the account is known to have been on one side of a trade. It can be on both. */
+    boolean hasTraded(Trade trade, boolean isBuy) {
+        return seenTrades.contains(trade.id() + isBuy);
+    }
+
+    /** Takes in a new trade of the account, and returns its lots, negative for a sale. Parts of lots add up. */
+    long addTrade(Trade trade) {
+        seenTrades.add(trade.id() + trade.isBuy());
+        BigDecimal signed = trade.isBuy() ? trade.amount() : trade.amount().negate();
         paid = paid.add(signed.multiply(trade.price()));
+        priced = priced == null ? null : priced.add(signed);
         long before = grid.lots(traded, RoundingMode.UP);
-        traded = traded.add(amount);
-        long filled = grid.lots(traded, RoundingMode.UP) - before;
-        if (filled > 0) {
-            protection.fill(id, signed.signum() * filled);
-        }
-        return trade.feeMicros();
+        traded = traded.add(trade.amount());
+        long filledLots = signed.signum() * (grid.lots(traded, RoundingMode.UP) - before);
+        profit.fill(filledLots * units, trade.micros("price"));
+        return filledLots;
     }
 
     /** To the nearest lot. */
     void setHeld(BigDecimal amount) {
+        held = amount;
         lots = grid.lots(amount, RoundingMode.HALF_EVEN);
     }
 
     @Override
     public Holding holding() {
+        if (priced != null) {
+            // Lots that came without a known trade, as by exercise or in a block, count at their mark.
+            paid = paid.add(held.subtract(priced).multiply(BigDecimal.valueOf(markMicros, MICRO_DIGITS)));
+        }
+        priced = held;
         return new Holding(lots, grid.ticks(grid.lots(paid), RoundingMode.HALF_EVEN));
     }
 

@@ -1,10 +1,12 @@
 package org.calx.maker.deribit;
 
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.calx.connect.internal.rpc.Channels;
 import org.calx.connect.internal.rpc.Contract;
@@ -12,8 +14,10 @@ import org.calx.connect.internal.rpc.Funds;
 import org.calx.connect.internal.rpc.OwnOrder;
 import org.calx.connect.internal.rpc.Position;
 import org.calx.connect.internal.rpc.Row;
+import org.calx.connect.internal.rpc.RpcQueries;
 import org.calx.connect.internal.rpc.Ticker;
 import org.calx.connect.internal.rpc.Trade;
+import org.calx.connect.rpc.RpcException;
 import org.calx.maker.ListedMonths;
 import org.calx.maker.Notices;
 import org.calx.maker.Picture;
@@ -34,8 +38,10 @@ final class Market {
 
     private static final String CALX_REQUESTS = "calx.quote_requests.any";
     private static final String REQUESTS = "rfq.";
+    private static final int HISTORY_UNAVAILABLE = 29_001;
 
-    final ProtectionMirror protection = new ProtectionMirror();
+    final ProtectionMirror protection;
+    final PublicFlow flow;
     final QuoteRequests requests = new QuoteRequests();
 
     private final Listings listings;
@@ -51,13 +57,28 @@ final class Market {
     private long fundsMicros;
     private long marginMicros;
     private long feesMicros;
+    private long selfTrades;
+
+    /** The latest business date that a Calx gateway has reported, in days since 1970; 0 elsewhere. */
+    private int businessDay;
+
+    /** Equity less transfers by the last summary; null if the venue does not report transfers. */
+    private Long ledgerMicros;
+
+    /** Equity less transfers in the last picture of this connection, or null. */
+    private Long picturedLedgerMicros;
+
+    private long picturedMarkedMicros;
+    private long profitMicros;
 
     /** @param startMs trades before are of earlier lives */
     Market(List<String> products, OwnOrders orders, long startMs, Notices notices) {
+        protection = orders.protection;
         this.notices = notices;
         this.orders = orders;
         this.startMs = startMs;
         listings = new Listings(products);
+        flow = new PublicFlow(listings, orders);
         months = new ListedMonths(products, orders);
     }
 
@@ -84,6 +105,7 @@ final class Market {
                     .sorted(Comparator.comparing(Listed::isOption).thenComparingLong(Listed::expiryMs))
                     .forEach(listed -> channels.add(ticker(listed)));
         }
+        channels.addAll(flow.channels(currency));
         return channels;
     }
 
@@ -135,9 +157,17 @@ final class Market {
             timeMs = Math.max(timeMs, ticker.timestampMs());
             if (listings.of(ticker) instanceof Listed listed) {
                 listed.tell(ticker);
+                flow.addBook(listed, timeMs);
             }
+        } else if (channel.startsWith(PublicFlow.TRADES)) {
+            Row.all(data, Trade::new).forEach(flow::addTrade);
         } else if (channel.equals(CLOCK)) {
             venueMs = data.path("venue_time").asLong(0);
+            businessDay = data.path("business_dates")
+                    .valueStream()
+                    .filter(JsonNode::isString)
+                    .mapToInt(date -> (int) LocalDate.parse(date.asString()).toEpochDay())
+                    .reduce(0, Math::max);
         } else if (channel.startsWith(MONEY)) {
             setMoney(new Funds(data));
         } else if (channel.equals(CHANGES)) {
@@ -163,7 +193,7 @@ final class Market {
             data.forEach(this::change);
             return;
         }
-        Row.all(data.path("trades"), Trade::new).forEach(this::addTrade);
+        Row.all(data.path("trades"), Trade::new).forEach(trade -> addTrade(trade, orders.isFillOfQuote(trade)));
         Row.all(data.path("positions"), Position::new).forEach(this::setPosition);
         Row.all(data.path("orders"), OwnOrder::new).forEach(this::setOrder);
     }
@@ -177,6 +207,7 @@ final class Market {
     private void setOrder(OwnOrder order) {
         Listed listed = listings.of(order);
         if (listed != null) {
+            selfTrades += "self_match".equals(order.cancelReason()) ? 1 : 0;
             orders.tell(listed, order);
         }
     }
@@ -197,6 +228,30 @@ final class Market {
         fundsMicros = summary.marginBalanceMicros();
         marginMicros = summary.marginMicros(isCalx());
         equityMicros = summary.valueMicros(isCalx());
+        ledgerMicros = summary.row().has("net_transfers") ? equityMicros - summary.micros("net_transfers") : null;
+    }
+
+    /** Returns whether the venue is a Calx gateway that reports transfers, and so also cancels by quote group. */
+    boolean hasLedger() {
+        return ledgerMicros != null;
+    }
+
+    /** Notes a lost connection. The next gateway may sum the transfers from another start. */
+    void onLost() {
+        picturedLedgerMicros = null;
+    }
+
+    /** Adds the profit since the last picture: by the ledger if all transfers in between are known, else by fills and marks. */
+    private void updateProfit() {
+        long markedMicros = listings.all().stream()
+                        .mapToLong(listed -> listed.profit.micros())
+                        .sum()
+                - feesMicros;
+        profitMicros += hasLedger() && picturedLedgerMicros != null
+                ? ledgerMicros - picturedLedgerMicros
+                : markedMicros - picturedMarkedMicros;
+        picturedLedgerMicros = ledgerMicros;
+        picturedMarkedMicros = markedMicros;
     }
 
     /** The time up to which own trades are known, 0 before the first connection. */
@@ -204,21 +259,33 @@ final class Market {
         return knownMs;
     }
 
-    /** Returns from when to ask for missed trades: from an earlier {@link #knownMs}, or on the first connection from now. */
-    long missedSinceMs(long earlierKnownMs) {
+    /** Asks for the trades since an earlier {@link #knownMs}, or on the first connection from now. Positions are right without them. */
+    CompletableFuture<?> addMissedTrades(RpcQueries queries, long earlierKnownMs) {
         long sinceMs = earlierKnownMs == 0 ? Math.max(timeMs, startMs) : earlierKnownMs;
         knownMs = Math.max(knownMs, sinceMs);
-        return sinceMs;
+        return queries.tradesInCurrency(currency, sinceMs, trade -> addTrade(trade, false))
+                .exceptionally(error -> {
+                    if (RpcException.of(error).code() != HISTORY_UNAVAILABLE) {
+                        throw RpcException.of(error);
+                    }
+                    notices.add("history", "the venue cannot list missed trades, so they count at their marks");
+                    return false;
+                });
     }
 
     /** Counts a trade once, however often it comes. */
-    void addTrade(Trade trade) {
+    private void addTrade(Trade trade, boolean countsForProtection) {
         Listed listed = listings.of(trade);
-        if (listed != null) {
+        if (listed != null && !listed.hasTraded(trade, trade.isBuy())) {
             knownMs = Math.max(knownMs, trade.timestampMs());
             // So that a recording knows of no trade after its last picture's time.
             timeMs = Math.max(timeMs, trade.timestampMs());
-            feesMicros += listed.addTrade(trade, protection);
+            feesMicros += trade.feeMicros();
+            selfTrades += listed.hasTraded(trade, !trade.isBuy()) ? 1 : 0;
+            long lots = listed.addTrade(trade);
+            if (countsForProtection && lots != 0) {
+                protection.fill(listed.id, lots);
+            }
         }
     }
 
@@ -228,15 +295,16 @@ final class Market {
     }
 
     Picture picture(long ageNs, boolean quotesFutures, boolean hasAnchors) {
+        updateProfit();
         List<Picture.Month> seen =
                 quotesFutures ? months.futuresAt(nowMs(), listings.all()) : months.at(nowMs(), listings.all());
         return new Picture(
                 TimeUnit.MILLISECONDS.toNanos(timeMs),
                 ageNs,
-                (int) TimeUnit.MILLISECONDS.toDays(nowMs()),
+                businessDay > 0 ? businessDay : (int) TimeUnit.MILLISECONDS.toDays(nowMs()),
                 equityMicros,
                 feesMicros,
-                0,
+                equityMicros - profitMicros,
                 hasAnchors && isCalx()
                         ? ListedMonths.anchor(seen, fundsMicros, month -> byId(month.instrumentId())
                                 .indexMicros(nowMs()))
@@ -244,6 +312,6 @@ final class Market {
     }
 
     Vitals vitals(ReplyTimes replies) {
-        return replies.vitals(fundsMicros, marginMicros, 0);
+        return replies.vitals(fundsMicros, marginMicros, selfTrades);
     }
 }

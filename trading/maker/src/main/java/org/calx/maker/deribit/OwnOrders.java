@@ -8,27 +8,34 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import org.calx.connect.internal.LimitOrder;
 import org.calx.connect.internal.rpc.OwnOrder;
 import org.calx.connect.internal.rpc.Rates;
 import org.calx.connect.internal.rpc.RpcOrders;
+import org.calx.connect.internal.rpc.Trade;
 import org.calx.connect.rpc.RpcException;
 import org.calx.maker.Notices;
 import org.calx.maker.Picture;
+import org.calx.maker.ProtectionMirror;
 import org.calx.maker.RecentIds;
 import org.calx.maker.ReplyTimes;
 import org.calx.maker.SingleOrders;
 import org.calx.maker.port.RejectBackoff;
 import org.calx.maker.port.Tap;
 import org.calx.maker.port.Throttle;
+import org.calx.model.QuoteGroupLimits;
 import org.calx.model.Side;
 
 /**
- * Own orders, at most one that rests on each side of an instrument, known by their labels. An order is sent once. If its connection is lost before
+ * Own orders, at most one that rests on each side of an instrument, known by their label or quote group. An order is sent once. If its connection is lost before
  * the answer, its side is left alone until the venue has told, on the next connection, which orders there are, and for {@value #PAUSE_NS} ns more;
  * one that arrives even later is cancelled if its side has another by then.
  */
 final class OwnOrders implements SingleOrders {
     private static final long PAUSE_NS = 1_000_000_000;
+
+    private static final long SECOND_NS = 1_000_000_000;
+    private static final int BPS_DIGITS = 4;
 
     /** An order that rests. @param lots what is left of it, a part of a lot as a whole one @param filled the amount that it has traded */
     record Standing(String orderId, long priceTicks, long lots, BigDecimal filled) {}
@@ -37,6 +44,8 @@ final class OwnOrders implements SingleOrders {
         ORDER,
         EDIT,
         CANCEL,
+        /** A mass quote of no lots. An overloaded gateway rejects it sooner than a cancel. */
+        WITHDRAWAL,
         HEDGE
     }
 
@@ -50,6 +59,14 @@ final class OwnOrders implements SingleOrders {
     /** Orders that have ended: an older message does not bring them back. */
     private final RecentIds ended = new RecentIds();
 
+    /** The ids of the maker's quotes, since a mass quote has no label. */
+    private final RecentIds quoteIds = new RecentIds();
+
+    /** Hedges that have traded and are not yet in the positions, by order id. Their side waits, or it would be hedged twice. */
+    private final Map<String, Place> unbooked = new HashMap<>();
+
+    final ProtectionMirror protection = new ProtectionMirror();
+    private final Tap tap;
     private final RpcOrders venue;
     private final Labels labels;
     private final IntFunction<Listed> instruments;
@@ -58,7 +75,7 @@ final class OwnOrders implements SingleOrders {
     private final RejectBackoff<Place> backoff;
     private final boolean isLegacy;
     private CompletableFuture<?> pulled = CompletableFuture.completedFuture(null);
-    private boolean hasBegun;
+    boolean hasBegun;
     private long nowNs;
 
     /** @param instruments by their ids */
@@ -70,6 +87,28 @@ final class OwnOrders implements SingleOrders {
         this.notices = notices;
         backoff = new RejectBackoff<>(tap);
         isLegacy = tap.isLegacy();
+        this.tap = tap;
+    }
+
+    /** Sets the protection at a Calx gateway, which takes whole seconds. A standby leaves it alone. */
+    CompletableFuture<Void> protect() {
+        QuoteGroupLimits limits = protection.limits();
+        long windowSeconds = hasBegun ? tap.keep("window", Math.ceilDiv(limits.windowNs(), SECOND_NS)) : 0;
+        if (windowSeconds == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Map<String, BigDecimal> params = Map.of(
+                "interval", BigDecimal.valueOf(windowSeconds),
+                "frozen_time", BigDecimal.valueOf(tap.keep("freeze", Math.ceilDiv(limits.freezeNs(), SECOND_NS))),
+                "quantity_limit", BigDecimal.valueOf(tap.keep("lots", limits.lots())),
+                "delta_limit", BigDecimal.valueOf(tap.keep("delta", limits.deltaBps()), BPS_DIGITS),
+                "trade_limit", BigDecimal.valueOf(tap.keep("fills", limits.fills())));
+        return venue.group().ensure(labels.text, params);
+    }
+
+    /** Returns whether a trade has filled a quote, and not a hedge or an order of the account's owner. */
+    boolean isFillOfQuote(Trade trade) {
+        return quoteIds.contains(trade.orderId()) || labels.isOwn(trade.label()) && "M".equals(trade.text("liquidity"));
     }
 
     void setTime(long newNowNs) {
@@ -80,7 +119,10 @@ final class OwnOrders implements SingleOrders {
 
     boolean isBusy(int instrumentId, Side side) {
         Place place = new Place(instrumentId, side);
-        return waiting.contains(place) || inDoubt.contains(place) || refusedNs.containsKey(place);
+        return waiting.contains(place)
+                || inDoubt.contains(place)
+                || refusedNs.containsKey(place)
+                || unbooked.containsValue(place);
     }
 
     @Override
@@ -104,6 +146,10 @@ final class OwnOrders implements SingleOrders {
         }
         if (lots == 0) {
             cancel(place, instrument, order);
+        } else if (venue.hasMassQuotes(labels.text)) {
+            if (mayQuote(place)) {
+                massQuote(place, instrument, priceTicks, lots);
+            }
         } else if (order == null && mayQuote(place)) {
             await(place, instrument, Kind.ORDER, enter(instrument, side, priceTicks, lots, true));
         } else if (order != null && mayQuote(place)) {
@@ -115,12 +161,21 @@ final class OwnOrders implements SingleOrders {
         }
     }
 
+    private void massQuote(Place place, Listed instrument, long priceTicks, long lots) {
+        LimitOrder terms = instrument.grid.order(place.side(), priceTicks, BigDecimal.ZERO, lots, true);
+        await(
+                place,
+                instrument,
+                lots == 0 ? Kind.WITHDRAWAL : Kind.EDIT,
+                venue.group().quote(instrument.name, terms));
+    }
+
     /** A quote that has to wait is dropped, not queued: the strategy asks again with a fresh price. */
     private boolean mayQuote(Place place) {
         if (!pulled.isDone() || backoff.isDelayed(place, nowNs)) {
             return false;
         }
-        boolean isAllowed = rates.trading.tryAcquire(nowNs);
+        boolean isAllowed = venue.group().hasRoom() || rates.trading.tryAcquire(nowNs);
         if (!isAllowed) {
             notices.state(
                     "rate",
@@ -135,10 +190,12 @@ final class OwnOrders implements SingleOrders {
         if (!pulled.isDone()) {
             return;
         }
-        if (rates.trading.tryAcquireUrgent(nowNs)) {
-            await(place, instrument, Kind.CANCEL, venue.cancel(order.orderId()));
-        } else {
+        if (!venue.group().hasRoom() && !rates.trading.tryAcquireUrgent(nowNs)) {
             pull();
+        } else if (venue.hasMassQuotes(labels.text) && !refusedNs.containsKey(place)) {
+            massQuote(place, instrument, order.priceTicks(), 0);
+        } else {
+            await(place, instrument, Kind.CANCEL, venue.cancel(order.orderId()));
         }
     }
 
@@ -153,7 +210,8 @@ final class OwnOrders implements SingleOrders {
     CompletableFuture<?> cancelAll(boolean isWholeAccount) {
         hasBegun = true;
         Map<Place, Standing> before = isLegacy ? Map.of() : Map.copyOf(standing);
-        CompletableFuture<?> answer = isWholeAccount ? venue.cancelAll() : venue.cancelByLabel(labels.next());
+        CompletableFuture<?> answer = CompletableFuture.allOf(
+                venue.group().cancel(), isWholeAccount ? venue.cancelAll() : venue.cancelByLabel(labels.next()));
         return answer.whenComplete((_, error) -> {
             if (error == null) {
                 before.forEach((place, order) -> end(place, order.orderId()));
@@ -167,6 +225,7 @@ final class OwnOrders implements SingleOrders {
     void take(Listed instrument, Side side, long limitTicks, long lots) {
         if (!isBusy(instrument.id, side) && rates.trading.tryAcquireUrgent(nowNs)) {
             Place place = new Place(instrument.id, side);
+            venue.group().flush();
             await(place, instrument, Kind.HEDGE, enter(instrument, side, limitTicks, lots, false));
         }
     }
@@ -184,8 +243,8 @@ final class OwnOrders implements SingleOrders {
             waiting.remove(place);
             replies.answered(place);
             if (error == null) {
-                tell(instrument, result.order());
-                if (kind != Kind.CANCEL) {
+                onAccepted(place, instrument, kind, result.order());
+                if (kind != Kind.CANCEL && kind != Kind.WITHDRAWAL) {
                     backoff.onAccepted(place);
                 }
             } else if (RpcException.of(error).isLost()) {
@@ -196,6 +255,16 @@ final class OwnOrders implements SingleOrders {
         });
     }
 
+    private void onAccepted(Place place, Listed instrument, Kind kind, OwnOrder order) {
+        if (kind == Kind.WITHDRAWAL) {
+            standing.remove(place);
+        } else if (kind == Kind.HEDGE && order.filledAmount().signum() > 0 && !ended.contains(order.id())) {
+            unbooked.put(order.id(), place);
+        } else if (order != null) {
+            tell(instrument, order);
+        }
+    }
+
     private void onRejected(Place place, Listed instrument, Kind kind, RpcException error) {
         report(instrument.name + " " + place.side(), error, rates.trading);
         refusedNs.put(place, nowNs);
@@ -203,7 +272,7 @@ final class OwnOrders implements SingleOrders {
         Standing order = isLegacy || kind == Kind.HEDGE ? null : standing.get(place);
         if (order != null && error.isOrderGone()) {
             end(place, order.orderId());
-        } else if (order != null && kind == Kind.EDIT) {
+        } else if (order != null && (kind == Kind.EDIT || kind == Kind.WITHDRAWAL)) {
             // It still rests at a price that the strategy has given up.
             cancel(place, instrument, order);
         }
@@ -219,8 +288,9 @@ final class OwnOrders implements SingleOrders {
     /** Takes in an order as the venue has it. Those of others are none of ours. */
     void tell(Listed instrument, OwnOrder order) {
         String id = order.id();
+        boolean isMassQuote = order.label().isEmpty() && venue.group().has(order);
         // Before it has begun, orders with its label are those of the process that it stands by for.
-        if (!hasBegun || !labels.isOwn(order.label()) || ended.contains(id)) {
+        if (!hasBegun || !isMassQuote && !labels.isOwn(order.label()) || ended.contains(id)) {
             return;
         }
         Side side = order.isBuy() ? Side.BUY : Side.SELL;
@@ -229,7 +299,11 @@ final class OwnOrders implements SingleOrders {
         boolean isKnown = known != null && known.orderId().equals(id);
         if (!order.isOpen()) {
             end(place, id);
-        } else if (known == null || isKnown) {
+            if (order.cancelReason().startsWith("quote_group_")) {
+                protection.freezeUntil(nowNs + Math.ceilDiv(protection.limits().freezeNs(), SECOND_NS) * SECOND_NS);
+            }
+        } else if (known == null || isKnown || isMassQuote) {
+            quoteIds.add(id);
             long left = instrument.grid.lots(order.openAmount(), RoundingMode.UP);
             long ticks = instrument.grid.ticks(order.price().orElse(BigDecimal.ZERO), RoundingMode.HALF_EVEN);
             standing.put(place, new Standing(id, ticks, left, order.filledAmount()));
@@ -242,12 +316,14 @@ final class OwnOrders implements SingleOrders {
 
     private void end(Place place, String orderId) {
         ended.add(orderId);
+        unbooked.remove(orderId);
         standing.computeIfPresent(place, (_, known) -> known.orderId().equals(orderId) ? null : known);
     }
 
     /** Forgets what rests: the venue is about to tell all of it. */
     void beginSnapshot() {
         standing.clear();
+        unbooked.clear();
     }
 
     /** All that rests was told. */

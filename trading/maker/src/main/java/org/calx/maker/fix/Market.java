@@ -114,7 +114,7 @@ final class Market {
         }
         if (instrument != null) {
             instrument.addTrade(sign * (filled - known), ticks(instrument, report, filled - known));
-            if (filled > known) {
+            if (filled > known && id.rests()) {
                 protection.fill(instrument.id(), sign * (filled - known));
             }
             feesMicros += report.feeMicros().orElse(0);

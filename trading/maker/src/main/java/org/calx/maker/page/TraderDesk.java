@@ -75,7 +75,6 @@ public final class TraderDesk {
     public synchronized void change(Map<String, String> changes) {
         MakerSettings changed = Parameters.change(settings, changes);
         elsewhere.ifPresent(door -> door.refuseUntold(changed, rules));
-        elsewhere.ifPresent(_ -> changed.tactics().flow().requireOff());
         settings = changed;
         changes.forEach((key, text) ->
                 note(text.isBlank() ? "unset " + key : "set " + key + " = " + text.replaceAll("\\s+", " ")));

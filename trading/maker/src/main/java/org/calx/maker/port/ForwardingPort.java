@@ -3,6 +3,7 @@ package org.calx.maker.port;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.calx.maker.Decision;
+import org.calx.maker.Flow;
 import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture;
 import org.calx.maker.ProtectionMirror;
@@ -54,6 +55,16 @@ abstract class ForwardingPort implements Port {
     @Override
     public List<String> notices() {
         return port.notices();
+    }
+
+    @Override
+    public void keepFlow() {
+        port.keepFlow();
+    }
+
+    @Override
+    public List<Flow> flow() {
+        return port.flow();
     }
 
     @Override

@@ -6,7 +6,7 @@ import org.calx.maker.QuoteChanges;
 import org.calx.maker.SingleOrders;
 import org.calx.maker.Venue;
 
-/** A venue elsewhere, at which each quote is an order of its own. */
+/** A venue elsewhere, which takes quotes side by side. It may hold them until the next poll, to send them together. */
 public interface Port extends Venue, SingleOrders {
 
     /** By the id that pictures and requests have; null for none. */

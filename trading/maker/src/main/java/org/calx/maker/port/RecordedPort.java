@@ -11,6 +11,7 @@ final class RecordedPort extends ForwardingPort {
     static final String CLOSE = "close";
 
     private final WireRecorder recorder;
+    private boolean keepsFlow;
 
     RecordedPort(Port port, WireRecorder recorder) {
         super(port);
@@ -23,6 +24,7 @@ final class RecordedPort extends ForwardingPort {
         return switch (words[0] + "/" + (words.length - 1)) {
             case "begin/0" -> () -> port.begin(nowNs);
             case "alive/0" -> () -> port.keepAlive(nowNs);
+            case "flow/0" -> port::keepFlow;
             case "cancel/0" -> port::cancelAll;
             case "quote/4", "take/4" -> order(port, words);
             case "answer/2" -> {
@@ -81,10 +83,19 @@ final class RecordedPort extends ForwardingPort {
     }
 
     @Override
+    public void keepFlow() {
+        if (!keepsFlow) {
+            keepsFlow = true;
+            run(() -> "flow", recorder::keepCall);
+            port.keepFlow();
+        }
+    }
+
+    @Override
     public void quote(int instrumentId, Side side, long priceTicks, long lots) {
-        run(
-                () -> "quote " + instrumentId + " " + side + " " + priceTicks + " " + lots,
-                () -> port.quote(instrumentId, side, priceTicks, lots));
+        // A mass quote leaves with the next poll, so the call is kept even if it sends nothing.
+        run(() -> "quote " + instrumentId + " " + side + " " + priceTicks + " " + lots, recorder::keepCall);
+        port.quote(instrumentId, side, priceTicks, lots);
     }
 
     @Override

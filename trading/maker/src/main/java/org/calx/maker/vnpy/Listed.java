@@ -8,6 +8,7 @@ import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture.Holding;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.internal.OptionMarks;
+import org.calx.maker.internal.profit.MarkedProfit;
 import org.calx.model.Side;
 
 /** A future or an option with its last tick, its mark and what is held. */
@@ -16,6 +17,7 @@ final class Listed implements ListedInstrument {
 
     final Contract contract;
     final CancelPace pace = new CancelPace();
+    private final MarkedProfit profit = new MarkedProfit();
     private final int id;
     private long tickMicros;
     private long expiryMs;
@@ -91,7 +93,14 @@ final class Listed implements ListedInstrument {
         }
     }
 
+    /** Returns the profit so far at the present mark. */
+    long profitMicros() {
+        profit.mark(lots * unitsPerLot(), markMicros);
+        return profit.micros();
+    }
+
     void fill(long signedLots, long priceMicros) {
+        profit.fill(signedLots * unitsPerLot(), priceMicros);
         lots += signedLots;
         paidMicros += signedLots * priceMicros;
     }

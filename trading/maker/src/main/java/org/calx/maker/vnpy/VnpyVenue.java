@@ -170,7 +170,10 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
                 (int) TimeUnit.MILLISECONDS.toDays(nowMs),
                 equityMicros,
                 0,
-                0,
+                equityMicros
+                        - listings.all().stream()
+                                .mapToLong(Listed::profitMicros)
+                                .sum(),
                 quotesFutures ? months.futuresAt(nowMs, listings.all()) : months.at(nowMs, listings.all()),
                 orders.replies.vitals(
                         funds.balanceMicros(), Math.max(0, funds.balanceMicros() - funds.availableMicros()), 0));

@@ -193,7 +193,8 @@ final class BinaryRoute implements BinaryListener {
         }
     }
 
-    CompletableFuture<RpcOrders.Result> place(String symbol, LimitOrder terms, String label, String clientOrderId) {
+    CompletableFuture<RpcOrders.Result> place(
+            String symbol, LimitOrder terms, String label, String clientOrderId, int quoteGroup) {
         Listing listing = bySymbol.get(symbol);
         if (listing == null) {
             return rejected(13_020, "not_found", symbol + " is not listed");
@@ -217,6 +218,7 @@ final class BinaryRoute implements BinaryListener {
                                     case IMMEDIATE_OR_CANCEL -> TimeInForce.IMMEDIATE_OR_CANCEL;
                                     case FILL_OR_KILL -> TimeInForce.FILL_OR_KILL;
                                 })
+                        .quoteGroup(quoteGroup)
                         .clientOrderId(clientOrderId)
                         .label(label))
                 .thenApply(this::result);

@@ -14,6 +14,7 @@ import org.calx.model.PositionEffect;
 public final class RpcOrders {
     private final RpcSocket socket;
     private final BinaryRoute binary;
+    private final QuoteGroup group;
 
     /** An order after a request, with the trades that the request has made. */
     public record Result(OwnOrder order, List<Trade> trades) {}
@@ -21,6 +22,17 @@ public final class RpcOrders {
     RpcOrders(RpcSocket socket, BinaryRoute binary) {
         this.binary = binary;
         this.socket = socket;
+        group = new QuoteGroup(socket);
+    }
+
+    /** Returns the group that protects quotes once it is set. */
+    public QuoteGroup group() {
+        return group;
+    }
+
+    /** Returns whether quotes with this label go as mass quotes. On the binary port they are single orders of the group. */
+    public boolean hasMassQuotes(String label) {
+        return group.number != 0 && !binary.hasGate() && !binary.takes(label);
     }
 
     /**
@@ -33,13 +45,15 @@ public final class RpcOrders {
     }
 
     public CompletableFuture<Result> place(String symbol, LimitOrder order, String label) {
-        return binary.takes(label) ? binary.place(symbol, order, label, "") : place(symbol, order, label, Map.of());
+        return binary.takes(label)
+                ? binary.place(symbol, order, label, "", order.isPostOnly() ? group.number : 0)
+                : place(symbol, order, label, Map.of());
     }
 
     /** For a Calx gateway, which takes the label as an id too, and can later say whether it has seen it. */
     public CompletableFuture<Result> placeOnce(String symbol, LimitOrder order, String label) {
         return binary.takes(label)
-                ? binary.place(symbol, order, label, label)
+                ? binary.place(symbol, order, label, label, 0)
                 : place(symbol, order, label, Map.of("client_order_id", label));
     }
 
