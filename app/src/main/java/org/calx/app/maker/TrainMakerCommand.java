@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,6 +19,7 @@ import org.calx.maker.flow.Example;
 import org.calx.maker.flow.Factor;
 import org.calx.maker.flow.FlowModel;
 import org.calx.maker.flow.FlowTraining;
+import org.calx.maker.internal.tape.PublicTape;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,14 +27,21 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx maker train}. */
-@Command(
-        name = "train",
-        description = "Learn from a recording which orders predict volatility, and validate the model forward in time.")
+@Command(name = "train", description = "Learn which orders predict volatility, and validate the model forward in time.")
 public final class TrainMakerCommand implements Callable<Integer> {
     private static final int MAX_STEPS = 1_000;
 
-    @Parameters(paramLabel = "RECORDING", description = "A recording with order flow, or a folder of them.")
+    @Parameters(paramLabel = "RECORDING", description = "A recording, a folder of them, or a CSV of option trades.")
     private Path place;
+
+    @Option(names = "--quotes", paramLabel = "FILE", description = "The traded options' bids and asks over time.")
+    private Path quotes;
+
+    @Option(names = "--underlying", paramLabel = "FILE", description = "Their underlying's bid and ask over time.")
+    private Path underlying;
+
+    @Option(names = "--date", paramLabel = "DATE", description = "The date of files that have only times of day.")
+    private LocalDate date;
 
     @Option(
             names = "--out",
@@ -96,7 +105,11 @@ public final class TrainMakerCommand implements Callable<Integer> {
         try {
             for (Path recording : ReplayMakerCommand.recordings(place)) {
                 read = recording;
-                examples.addAll(FlowExamples.read(recording, horizon.toNanos()));
+                boolean isTable = quotes != null || recording.toString().matches("(?i).*\\.(csv|tsv|gz|zip|xlsx)");
+                examples.addAll(
+                        isTable
+                                ? PublicTape.read(recording, quotes, underlying, date, horizon.toNanos())
+                                : FlowExamples.read(recording, horizon.toNanos()));
             }
             read = place;
             examples.sort(Comparator.comparingLong(example -> example.order().timeNs));

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.calx.maker.flow.FlowTraining.Score;
 
 /**
- * Orders split forward in time. The first half fits the trees, the third quarter makes every choice, and the last quarter is only scored.
+ * Orders split forward in time. The first half fits the trees, the third quarter tunes, and the last quarter only accepts or rejects the result.
  * One horizon is left out before each later part, so no label reaches into it.
  */
 final class ForwardSplit {
@@ -36,9 +36,9 @@ final class ForwardSplit {
         tuning = before(count / 2, 3 * count / 4);
         test = new Part(3 * count / 4, count);
         if (count < MIN_ORDERS || horizons < MIN_HORIZONS || fit.size() == 0 || tuning.size() == 0) {
-            throw new IllegalArgumentException(
-                    "training needs " + MIN_ORDERS + " option trades of others, spread over " + MIN_HORIZONS
-                            + " horizons and recorded with record-flow = true; found " + count + " over " + horizons);
+            throw new IllegalArgumentException("training needs " + MIN_ORDERS + " option trades of others, spread over "
+                    + MIN_HORIZONS + " horizons, from a table or recorded with record-flow = true; found " + count
+                    + " over " + horizons);
         }
     }
 
