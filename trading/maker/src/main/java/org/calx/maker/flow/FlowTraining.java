@@ -66,6 +66,7 @@ public final class FlowTraining {
         FlowTraining training = new FlowTraining(new ForwardSplit(examples, horizonNs));
         // A factor on which no tree splits when all are offered is not worth a trial.
         training.select(TreeBoosting.fit(training.split.fit.examples(), allowed).used());
+        training.chosen = training.beatsEqual(training.chosen) ? training.chosen : training.equal;
         return training;
     }
 
@@ -123,10 +124,15 @@ public final class FlowTraining {
         return validate(chosen);
     }
 
-    /** Marks a model as validated if it beats the marks on the tuning orders, and significantly on the test orders. */
+    /** Validates a model that beats the marks on the tuning orders, and significantly on the test orders. Trees must also beat equal weights there. */
     public FlowModel validate(FlowModel model) {
         Score score = split.score(model);
-        return model.withValidated(score.tuningPoints() < split.marks().tuningPoints() && score.t() > MIN_T);
+        boolean beatsMarks = score.tuningPoints() < split.marks().tuningPoints() && score.t() > MIN_T;
+        return model.withValidated(beatsMarks && (model.trees().used().isEmpty() || beatsEqual(model)));
+    }
+
+    private boolean beatsEqual(FlowModel model) {
+        return split.test.gainT(split.test.errors(equal), split.test.errors(model)) > MIN_T;
     }
 
     public long horizonNs() {
