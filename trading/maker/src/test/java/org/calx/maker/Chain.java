@@ -25,6 +25,8 @@ final class Chain {
     long futureLots;
     long futurePaidTicks;
     long callLots;
+    long othersAskTicks = Month.NO_PRICE;
+    double markFactor = 1;
     long callPaidTicks;
     long equityMicros;
     long feesMicros;
@@ -53,9 +55,9 @@ final class Chain {
                         id++,
                         isCall,
                         strikeMicros,
-                        Math.round(1e6 * value(type, strikeMicros / 1e6)),
+                        Math.round(1e6 * markFactor * value(type, strikeMicros / 1e6)),
                         Month.NO_PRICE,
-                        Month.NO_PRICE,
+                        othersAskTicks,
                         isHeld ? new Holding(callLots, callPaidTicks) : new Holding(0, 0),
                         isHeld ? callBid : none,
                         isHeld ? callAsk : none,

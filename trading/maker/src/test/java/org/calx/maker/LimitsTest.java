@@ -3,11 +3,13 @@ package org.calx.maker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.calx.maker.Picture.Quote;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -182,6 +184,46 @@ class LimitsTest {
         assertThat(Chain.quotes(strategy.decide(chain.picture()), PUT)).isEmpty();
         strategy.change(Chain.settings("limits.loss.most=300000"));
         assertThat(Chain.quotes(strategy.decide(chain.picture()), PUT)).hasSize(2);
+    }
+
+    /** The bounds in ticks are 29.8 × 1.25 + 2 for the call, and 250 × 1.05 + 2 for the future. */
+    @Test
+    void flatteningStaysWithinItsBoundEvenIfTheMarksFollowTheOffer() {
+        Strategy strategy = new Strategy(Chain.settings());
+        strategy.decide(chain.picture());
+        chain.equityMicros = -250_001_000_000L;
+        chain.callLots = -10;
+        chain.othersAskTicks = 40;
+        chain.futureBidTicks = 200;
+        chain.futureAskTicks = 266;
+        assertThat(strategy.decide(chain.picture()))
+                .noneMatch(Decision.Take.class::isInstance)
+                .anyMatch(Decision.Notice.class::isInstance);
+        chain.markFactor = 1.4;
+        assertThat(strategy.decide(chain.picture())).isEmpty();
+        chain.othersAskTicks = 38;
+        chain.futureAskTicks = 264;
+        assertThat(strategy.decide(chain.picture()).stream().map(Decision::text))
+                .containsExactly("take 4 BUY 10 up to 39", "take 1 BUY 6 up to 265");
+    }
+
+    /** While the maker is down, its owner withdraws, and 10 short calls rise by a tenth of 0.29809 on 730 hours. */
+    @Test
+    void aRestartKeepsTheDatesLossAndItsBreach(@TempDir Path folder) {
+        chain.callLots = -10;
+        ProfitFile before = new ProfitFile(folder.resolve("profit"));
+        before.save(chain.picture(), -250_001_000_000L);
+        before.save(chain.picture(), -1_000_000_000L);
+        chain.equityMicros = -300_000_000_000L;
+        chain.markFactor = 1.1;
+
+        Strategy strategy = new Strategy(Chain.settings());
+        ProfitFile after = new ProfitFile(folder.resolve("profit"));
+        after.resume(chain.picture()).forEach(strategy::decide);
+        assertThat(figure(strategy, "loss")).isCloseTo(1_217.6, within(0.1));
+        assertThat(Chain.quotes(strategy.decide(chain.picture()), PUT)).isEmpty();
+        chain.businessDay++;
+        assertThat(after.resume(chain.picture())).isEmpty();
     }
 
     @Test

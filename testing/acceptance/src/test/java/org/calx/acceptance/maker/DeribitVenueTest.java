@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.List;
 import org.calx.api.client.OrderRequest;
+import org.calx.maker.QuoteProtection;
 import org.calx.maker.Venue;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.model.Side;
@@ -26,8 +27,10 @@ class DeribitVenueTest extends VenueConformance {
             @Override
             public Venue connect() {
                 URI url = URI.create("ws://127.0.0.1:" + wire.port() + "/ws/api/v2");
-                return new DeribitVenue(
+                Venue port = new DeribitVenue(
                         new DeribitVenue.Access(url, GatewayVenue.KEY, GatewayVenue.SECRET), List.of("H100"));
+                port.protection().limit(QuoteProtection.usual(10));
+                return port;
             }
 
             @Override

@@ -15,6 +15,7 @@ import org.calx.connect.internal.rpc.Gateway;
 import org.calx.gateway.internal.binary.BinaryServer;
 import org.calx.gateway.internal.binary.BinarySettings;
 import org.calx.maker.Decision;
+import org.calx.maker.QuoteProtection;
 import org.calx.maker.deribit.DeribitVenue;
 import org.calx.maker.internal.hardware.Hardware;
 import org.calx.maker.internal.hardware.OrderGate;
@@ -60,6 +61,7 @@ class GatedVenueTest {
             public void lose() {}
         };
         port = (Port) counter.connect();
+        port.protection().limit(QuoteProtection.usual(10));
         await(() -> port.begin(System.nanoTime()));
         await(() -> port.isReady() && port.takeFutures(0).months().size() == 2);
     }

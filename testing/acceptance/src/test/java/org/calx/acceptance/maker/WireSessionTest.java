@@ -22,6 +22,7 @@ import org.calx.maker.ListedInstrument;
 import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
+import org.calx.maker.QuoteProtection;
 import org.calx.maker.port.Playback;
 import org.calx.maker.port.Port;
 import org.calx.maker.port.QuoteRequest;
@@ -84,6 +85,8 @@ class WireSessionTest {
                 Port recorded = WireRecorder.open(
                         counter.door, PortCounter.PRODUCTS, new WireRecorder.Shelf(wire, 1 << 20), told::add)) {
             port = recorded;
+            port.protection().limit(QuoteProtection.usual(10));
+            port.keepFlow();
             trade(counter);
         }
         List<String> session;

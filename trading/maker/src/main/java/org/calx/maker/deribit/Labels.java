@@ -10,6 +10,9 @@ final class Labels {
     private static final int MAX_CHARS = 64;
     private static final int MAX_BINARY_CHARS = 16;
 
+    /** The name of its quote group at a Calx gateway. */
+    final String group;
+
     final String text;
     /** Legacy sessions numbered each order after the start time of the run. */
     private final boolean isNumbered;
@@ -19,9 +22,8 @@ final class Labels {
     Labels(List<String> products, long startMs, boolean isLegacy, boolean isBinaryOnly) {
         isNumbered = isLegacy;
         String label = "maker-" + String.join("-", products.stream().sorted().toList());
-        String fitting = label.length() <= (isBinaryOnly ? MAX_BINARY_CHARS : MAX_CHARS)
-                ? label
-                : "maker-" + Integer.toHexString(label.hashCode());
+        group = label.length() <= MAX_BINARY_CHARS ? label : "maker-" + Integer.toHexString(label.hashCode());
+        String fitting = isBinaryOnly || label.length() > MAX_CHARS ? group : label;
         text = isLegacy ? "maker-" + Long.toString(startMs, Character.MAX_RADIX) + "-" : fitting;
     }
 

@@ -103,7 +103,7 @@ final class OwnOrders implements SingleOrders {
                 "quantity_limit", BigDecimal.valueOf(tap.keep("lots", limits.lots())),
                 "delta_limit", BigDecimal.valueOf(tap.keep("delta", limits.deltaBps()), BPS_DIGITS),
                 "trade_limit", BigDecimal.valueOf(tap.keep("fills", limits.fills())));
-        return venue.group().ensure(labels.text, params);
+        return venue.group().ensure(labels.group, params);
     }
 
     /** Returns whether a trade has filled a quote, and not a hedge or an order of the account's owner. */

@@ -133,7 +133,13 @@ class MakerFileTest {
         assertThat(file.toString()).doesNotContain("secret");
 
         refuses("products = [H100]\n" + venue, "maker.conf:1: members is for this exchange alone");
-        Files.writeString(path, common + venue + "limits.self-trades { most = 1, action = stop }");
+        String selfTrades = "limits.self-trades { most = 1, action = stop }\n";
+        Files.writeString(path, common + venue + selfTrades + "flow.mode = shadow, record-flow = true");
+        assertThat(MakerFile.read(path).recordsFlow()).isTrue();
+        Files.writeString(
+                path,
+                common + selfTrades
+                        + "venue { type = fix, version = \"4.4\", address = \"127.0.0.1:1\", sender = A, target = B }");
         assertThatExceptionOfType(UserError.class)
                 .isThrownBy(() -> MakerFile.read(path))
                 .withMessageContaining("limits.self-trades is not reported by this kind of venue");

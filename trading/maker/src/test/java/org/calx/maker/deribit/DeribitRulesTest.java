@@ -95,6 +95,13 @@ class DeribitRulesTest {
         venue.run(20);
         venue.publish("user.portfolio.usdc", venue.summary.put("equity", 700_000));
         venue.run(0.3);
+        assertThat(venue.orders).as("after a withdrawal").hasSize(65);
+
+        // A lot that is bought 300,000 above its mark is a loss.
+        Map<String, ?> trade =
+                Map.of("instrument_name", SimulatedDeribit.FUTURE, "direction", "buy", "price", 300_150, "amount", 1);
+        venue.publish("user.changes.any.any.raw", Map.of("trades", List.of(trade)));
+        venue.run(0.3);
         assertThat(venue.orders.values()).singleElement().matches(order -> "stop"
                 .equals(order.path("label").asString()));
         assertThat(venue.rateBreaches).isZero();

@@ -20,6 +20,7 @@ public final class MarketArea implements Area {
     private final Hedgers hedgers = new Hedgers(board);
     private final HouseCustomers house = new HouseCustomers(board);
     private final OutsideMaker maker = new OutsideMaker(board);
+    private final KeyMakers keyMakers = new KeyMakers(board);
     private final BrokerClients broker = new BrokerClients(board);
     private final Borrowers borrowers = new Borrowers(board, finance);
     private final Investors investors = new Investors(finance);
@@ -49,6 +50,7 @@ public final class MarketArea implements Area {
                         hedgers.actions(),
                         house.actions(),
                         maker.actions(),
+                        keyMakers.actions(),
                         broker.actions(),
                         borrowers.actions(),
                         investors.actions(),
@@ -66,6 +68,7 @@ public final class MarketArea implements Area {
                 hedgers.check(world),
                 house.check(world),
                 maker.onRestore(world),
+                keyMakers,
                 new MarkWatch(world, board),
                 new SingleExecutions(world),
                 new TradeArithmetic(world, board),
@@ -76,6 +79,7 @@ public final class MarketArea implements Area {
     @Override
     public void windDown(World world) {
         maker.stop(world);
+        keyMakers.stop();
         for (Customer customer : world.customers()) {
             customer.api().attempt("private/cancel_all", "");
             PrivateDeals.endDeliveries(world, customer);

@@ -107,6 +107,7 @@ record Mix(List<String> only, List<String> without, boolean hasFaults, double pa
         }
         return switch (action.kind()) {
             case BASIC -> true;
+            case ON_REQUEST -> false;
             case OPTIONAL -> draw < OPTIONAL_SHARE;
             case FAULT -> draw < FAULT_SHARE;
         };

@@ -30,7 +30,9 @@ public record Action(
         /** Those whose seed draws it. */
         OPTIONAL,
         /** Those whose seed draws it, unless faults are omitted. */
-        FAULT
+        FAULT,
+        /** Only those whose {@code --only} selects it, because it is costly. */
+        ON_REQUEST
     }
 
     /** An optional action of any customer. */
@@ -41,6 +43,11 @@ public record Action(
     /** The same in every story. */
     public Action basic() {
         return new Action(name, perDay, Kind.BASIC, needsWholeVenue, traits, methods, body);
+    }
+
+    /** Returns this action, left out unless a story asks for it. */
+    public Action onRequest() {
+        return new Action(name, perDay, Kind.ON_REQUEST, needsWholeVenue, traits, methods, body);
     }
 
     /** The same as a fault. Its body records it in {@link World#incidents}. */
