@@ -40,11 +40,16 @@ class VenueStoriesTest {
                 .isEqualTo(ExitCode.OK);
     }
 
-    @Test @Tag("long") void makersWithOnlyAKeyKeepTheirGuards() {
-assertThat(simulate("venue --days 2 --pace 3 --start 2026-09-01 --shorten 0 --only makers,fault --seed " + Seeds.get())).isEqualTo(ExitCode.OK);
-}
+    @Test
+    @Tag("long")
+    void makersWithOnlyAKeyKeepTheirGuards() {
+        assertThat(simulate("venue --days 2 --pace 3 --start 2026-09-01 --shorten 0 --only makers,fault --seed "
+                        + Seeds.get()))
+                .isEqualTo(ExitCode.OK);
+    }
 
-@Test void shorteningKeepsExactlyTheStepsThatAFailureNeeds() {
+    @Test
+    void shorteningKeepsExactlyTheStepsThatAFailureNeeds() {
         Random random = Seeds.random();
         for (int count = 0; count < 5; count++) {
             List<Step> needed = random.ints(count, 0, STEPS.size())
