@@ -14,6 +14,9 @@ public final class RpcException extends RuntimeException {
     /** {@code order_not_found}, {@code already_closed} and {@code not_open_order}. */
     private static final Set<Integer> ORDER_GONE = Set.of(10_004, 10_010, 11_044);
 
+    /** {@code retry}, {@code matching_engine_queue_full}, {@code system_maintenance}, {@code temporarily_unavailable} and {@code timed_out}. */
+    private static final Set<Integer> TEMPORARY = Set.of(10_040, 10_047, 11_051, 13_028, 13_888);
+
     private final int code;
     private final String text;
 
@@ -60,6 +63,11 @@ public final class RpcException extends RuntimeException {
     /** Whether nobody knows what became of the request. */
     public boolean isLost() {
         return code == LOST;
+    }
+
+    /** Returns whether the venue is only busy or unavailable for now. */
+    public boolean isTemporary() {
+        return isOverRate() || TEMPORARY.contains(code);
     }
 
     public boolean isOverRate() {

@@ -196,13 +196,13 @@ public final class DeribitVenue implements Port {
                 });
     }
 
-    /** Ends the connection after a failed sign-in. Only the first one is fatal, unless its cause is the rate limit: the venue may be starting. */
+    /** Ends the connection after a failed sign-in. Only the first one is fatal, unless its cause is temporary: the venue may be starting. */
     private void giveUp(Throwable error) {
         if (error == null || !venue.isOpen()) {
             return;
         }
         RpcException cause = RpcException.of(error);
-        if (wasLetIn || cause.isOverRate()) {
+        if (wasLetIn || cause.isTemporary()) {
             venue.disconnect(cause.getMessage());
         } else {
             refusal = new VenueRefusal(access + ": " + cause.getMessage(), error);

@@ -205,7 +205,7 @@ public final class RpcAdapter implements AutoCloseable {
         return socket.call("private/enable_cancel_on_disconnect", Map.of("scope", "connection"))
                 .exceptionallyCompose(error -> {
                     RpcException rejection = RpcException.of(error);
-                    if (rejection.isLost() || rejection.isOverRate() || isLegacy) {
+                    if (rejection.isLost() || rejection.isTemporary() || isLegacy) {
                         throw rejection;
                     }
                     return socket.call("private/get_cancel_on_disconnect", Map.of("scope", "account"))

@@ -118,8 +118,6 @@ final class MakerWatch {
         read();
         boolean isOpen = board.isOpen();
         for (int i = 0; i < MAX_WAITS && isOpen && !mayStop && !isQuoting(); i++) {
-            // As a supervisor would: a maker whose first login meets a fault exits.
-            world.venue().parts().start(owner.name());
             world.venue().runFor(REACTION);
             read();
         }
