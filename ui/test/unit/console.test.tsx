@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { fireEvent, screen, waitFor } from '@testing-library/react';
 import { expect, it } from 'vitest';
 import SetupPage from '../../src/screens/operate/SetupPage';
+import { ArchiveForm } from '../../src/screens/operate/SettingForms';
 import InboxPage from '../../src/screens/operate/InboxPage';
 import { show } from './showWithAnswers';
 import type { Instrument } from '../../src/services/instruments/Instrument';
@@ -23,6 +24,15 @@ it('a finished step still links to its setting', async () => {
   await screen.findByText('1 of 2 done');
   expect(screen.getByRole('link', { name: 'Mail' }).getAttribute('href')).toBe('#operate/settings/mail');
   expect(screen.getByRole('link', { name: 'Bank account' }).getAttribute('href')).toBe('#operate/settings/bank');
+});
+
+it('the archive has a form, and afterwards names the key to move', async () => {
+  show(() => <ArchiveForm values={{}} />, {}, ['operator']);
+  await screen.findByLabelText('Empty folder or bucket');
+  const values = { 'archive.place': '/mnt/archive', 'archive.key-file': '/srv/venue-backup.key' };
+  show(() => <ArchiveForm values={values} />, {}, ['operator']);
+  await screen.findByText('/srv/venue-backup.key');
+  expect(screen.getAllByLabelText('Empty folder or bucket')).toHaveLength(1);
 });
 
 it('every check of the venue has a Chinese text', () => {

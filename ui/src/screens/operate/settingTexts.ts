@@ -161,7 +161,7 @@ const zh: typeof en = {
   fields: {
     place: '空文件夹或存储桶',
     endpoint: 'S3 服务器（可选）',
-    region: 'S3 区域（可选）',
+    region: 'S3 地区（可选）',
     'key-id': 'S3 密钥 ID',
     secret: 'S3 密钥',
     name: '交易所名称',

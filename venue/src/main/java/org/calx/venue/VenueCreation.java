@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.index.internal.power.PowerSource;
@@ -153,12 +153,8 @@ public final class VenueCreation {
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new UserError(ExitCode.CONFLICT, path + " is a file; name a new or empty folder");
         }
-        if (Files.exists(path)) {
-            try (Stream<Path> entries = Files.list(path)) {
-                if (entries.findAny().isPresent()) {
-                    throw new UserError(ExitCode.CONFLICT, path + " is not empty; name a new or empty folder");
-                }
-            }
+        if (Files.exists(path) && !StrictFiles.content(path).isEmpty()) {
+            throw new UserError(ExitCode.CONFLICT, path + " is not empty; name a new or empty folder");
         }
     }
 
@@ -189,9 +185,8 @@ public final class VenueCreation {
             return definition;
         } catch (IOException | RuntimeException e) {
             // A folder that existed stays: it may be a mount point or the shell's working directory.
-            try (Stream<Path> created = existed ? Files.list(folder.path()) : Stream.of(folder.path())) {
-                created.forEach(path -> IoUtil.delete(path.toFile(), true));
-            }
+            List<Path> created = existed ? StrictFiles.content(folder.path()) : List.of(folder.path());
+            created.forEach(path -> IoUtil.delete(path.toFile(), true));
             throw e;
         }
     }

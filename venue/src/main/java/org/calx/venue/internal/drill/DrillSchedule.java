@@ -70,9 +70,10 @@ public record DrillSchedule(VenueFolder folder, String mainClass, Consumer<Strin
             if (!hadArchive) {
                 restartCopies.run();
             }
+            long startMs = Environment.currentTimeMillis();
             while (true) {
                 Waits.sleep(CHECK_INTERVAL);
-                drillIfDue(interval.get());
+                drillIfDue(interval.get(), startMs);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -92,12 +93,12 @@ public record DrillSchedule(VenueFolder folder, String mainClass, Consumer<Strin
         }
     }
 
-    private void drillIfDue(Duration interval) throws InterruptedException {
+    private void drillIfDue(Duration interval, long startMs) throws InterruptedException {
         Instant now = Environment.now();
         boolean isCurrent = ArchiveState.read(folder)
                 .filter(state -> state.event() > 0 && state.error().isEmpty())
                 .isPresent();
-        if (!isCurrent || !DrillState.read(folder).isDue(interval, now)) {
+        if (!isCurrent || !DrillState.read(folder).isDue(interval, now, startMs)) {
             return;
         }
         try {

@@ -18,6 +18,7 @@ import org.calx.support.internal.s3.S3Folder;
 import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.internal.age.AgeKeys;
+import org.calx.venue.internal.archive.ArchivePlace;
 import org.calx.venue.internal.folder.LiveMark;
 import org.calx.venue.internal.move.MoveSettings;
 import org.calx.venue.internal.settings.ArchiveSettings;
@@ -51,8 +52,7 @@ public record ArchiveSetup(
                     ExitCode.CONFLICT,
                     "this venue has an archive or a second site; edit the section archive in venue.conf");
         }
-        List<Path> created = new ArrayList<>(
-                List.of(DrillState.keyFile(folder), folder.path().resolve(SECRET_FILE)));
+        List<Path> created = new ArrayList<>();
         try {
             List<String> lines = configure(folder, created);
             created.clear();
@@ -67,7 +67,7 @@ public record ArchiveSetup(
     private List<String> configure(VenueFolder folder, List<Path> created) throws IOException {
         List<String> lines = new ArrayList<>(List.of("Archive: " + place + ", tested by scheduled restore drills."));
         boolean isBucket = place.contains("://");
-        Map<String, String> archive = isBucket ? prepareBucket(folder, lines) : prepareFolder(folder, lines);
+        Map<String, String> archive = isBucket ? prepareBucket(folder, lines, created) : prepareFolder(folder, lines);
         archive.replaceAll((_, value) -> ConfigEdit.text(value));
 
         List<String> keys = new ArrayList<>(recipients);
@@ -82,17 +82,20 @@ public record ArchiveSetup(
             Path backups = Files.createDirectories(Path.of(place, BACKUPS))
                     .toAbsolutePath()
                     .normalize();
+            created.add(backups);
             values.put(
                     BACKUPS,
                     "{ folder = %s, every = 1d, keep = 28, incremental = true, recipients = %s }"
                             .formatted(ConfigEdit.text(backups.toString()), keys));
         }
         Files.deleteIfExists(DrillState.keyFile(folder));
+        created.add(DrillState.keyFile(folder));
         keys.add(AgeKeys.create(DrillState.keyFile(folder)));
         archive.put("recipients", keys.toString());
         values.put(ArchiveSettings.KEY, ConfigEdit.section(archive));
         try (ConfigEdit edit = new ConfigEdit(folder, values)) {
             Upkeep.read(folder);
+            ArchivePlace.mark(folder, ArchiveSettings.read(folder).orElseThrow());
             edit.keep();
         }
         return lines;
@@ -106,7 +109,7 @@ public record ArchiveSetup(
         if (!path.toFile().mkdirs() && !Files.isDirectory(path) || !Files.isWritable(path)) {
             throw new IOException("it is not a writable folder; under systemd, add it to the unit's ReadWritePaths");
         }
-        if (StrictFiles.list(path).stream().anyMatch(entry -> !entry.endsWith("lost+found"))) {
+        if (!StrictFiles.content(path).isEmpty()) {
             throw new IOException("it is not empty");
         }
         if (Protection.isOnOwnDisk(folder, path)) {
@@ -115,10 +118,16 @@ public record ArchiveSetup(
         return new TreeMap<>(Map.of("folder", path.toString()));
     }
 
-    private Map<String, String> prepareBucket(VenueFolder folder, List<String> lines) throws IOException {
+    private Map<String, String> prepareBucket(VenueFolder folder, List<String> lines, List<Path> created)
+            throws IOException {
         if (!S3Folder.isAddress(place)) {
             throw new IOException("it is not an address such as s3://bucket/folder");
         }
+        Path secret = folder.path().resolve(SECRET_FILE);
+        if (Files.exists(secret)) {
+            throw new IOException(secret + " exists; delete it if nothing uses it");
+        }
+        created.add(secret);
         ConfigFile file = Upkeep.ofOwnSite(folder);
         Map<String, String> keys = new MoveSettings(folder, file, variables).access("--archive", role, SECRET_FILE);
         keys.put("url", place);

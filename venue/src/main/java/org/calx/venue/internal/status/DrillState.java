@@ -48,10 +48,16 @@ public record DrillState(long passedMs, long event, long triedMs, String error) 
         return folder.run().resolve("drill.json");
     }
 
-    /** Returns whether the next drill is due. A time in the future, left by a wrong clock, does not put it off. */
-    public boolean isDue(Duration interval, Instant now) {
+    /**
+     * Returns whether the next drill is due. A time in the future, left by a wrong clock, does not put it off.
+     *
+     * @param startMs when the venue started. A drill that failed before is repeated at once, since the stop may have ended it
+     */
+    public boolean isDue(Duration interval, Instant now, long startMs) {
         long ageMs = now.toEpochMilli() - triedMs;
-        return ageMs < 0 || ageMs >= interval.toMillis() || !error.isEmpty() && ageMs >= RETRY.toMillis();
+        boolean hasRestarted = triedMs < startMs && startMs <= now.toEpochMilli();
+        boolean needsRetry = !error.isEmpty() && (hasRestarted || ageMs >= RETRY.toMillis());
+        return needsRetry || ageMs < 0 || ageMs >= interval.toMillis();
     }
 
     /** Returns a line for {@code calx status}. */

@@ -89,6 +89,15 @@ class JoiningTest {
     }
 
     @Test
+    void noHostJoinsAnUnsyncedLogUntilThatIsAccepted() throws IOException {
+        String token = invite();
+        append(first, "runtime.file-sync-level = 0");
+        assertThatThrownBy(() -> join("second", token, "127.0.0.2")).hasMessageContaining("unsynced-log");
+        append(first, "safety.accept = [unsynced-log]");
+        assertThat(join("second", token, "127.0.0.2").config()).exists();
+    }
+
+    @Test
     void anInvitationWorksOnceAndExpires() throws IOException {
         String token = invite();
         String late = invite();

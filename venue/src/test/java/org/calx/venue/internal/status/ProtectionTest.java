@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -121,6 +122,21 @@ class ProtectionTest {
         assertThatThrownBy(() -> setUp(temp.resolve("archive"))).hasMessageContaining("exists");
         assertThat(folder.config()).hasContent(before);
         assertThat(key).hasContent("of an earlier venue");
+    }
+
+    @Test
+    void aDrillIsDueAfterItsIntervalOrAWrongClockAndSoonerAfterAFailure() {
+        Duration day = Duration.ofDays(1);
+        Instant noon = Instant.parse("2027-01-15T12:00:00Z");
+        long noonMs = noon.toEpochMilli();
+        DrillState passed = new DrillState(noonMs, 9, noonMs, "");
+        assertThat(Stream.of(-1, 0, 23, 24).map(hours -> passed.isDue(day, noon.plus(Duration.ofHours(hours)), 0)))
+                .containsExactly(true, false, false, true);
+
+        DrillState failed = new DrillState(0, 0, noonMs, "damaged");
+        assertThat(failed.isDue(day, noon.plusSeconds(899), 0)).isFalse();
+        assertThat(failed.isDue(day, noon.plusSeconds(900), 0)).isTrue();
+        assertThat(failed.isDue(day, noon.plusSeconds(60), noonMs + 1)).isTrue();
     }
 
     @Test
