@@ -19,7 +19,7 @@ from calx.instances import Instances, minute
 from calx.renting import allow
 
 COMMANDS = ("start", "stop", "delete", "instances", "templates", "renew")
-NEEDS_HELP = "what the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper"
+NEEDS_HELP = "what the machines must have, such as network, own-kernel, vm, 'cuda>=12.8' or gpu=hopper"
 _GONE = ("failed", "expired", "deleted")
 _SPEC = ["template", "image", "tier", "region", "disk_gb", "keep_days", "ports", "budget", "idle_minutes"]
 

@@ -3,7 +3,7 @@ import type { Offer } from './types';
 
 const en = {
   label: 'Needs',
-  hint: 'Such as network, own-kernel, cuda>=12.8, gpu=hopper',
+  hint: 'Such as network, own-kernel, vm, cuda>=12.8, gpu=hopper',
   imageHint: 'Empty: the template picks one for the GPU',
   platform: 'Platform',
   internet: 'internet',
@@ -14,7 +14,7 @@ const en = {
 };
 const zh: typeof en = {
   label: '运行要求',
-  hint: '例如 network, own-kernel, cuda>=12.8, gpu=hopper',
+  hint: '例如 network, own-kernel, vm, cuda>=12.8, gpu=hopper',
   imageHint: '留空则由模板按 GPU 选择',
   platform: '运行环境',
   internet: '可联网',

@@ -93,7 +93,8 @@ final class BuyerCommands {
                 names = "--needs",
                 paramLabel = "NEED",
                 split = ",",
-                description = "What the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper.")
+                description =
+                        "What the machines must have, such as network, own-kernel, vm, 'cuda>=12.8' or gpu=hopper.")
         private List<String> needs;
 
         @Option(names = "--cpus", paramLabel = "N", description = "At least so many cores in all.")

@@ -87,7 +87,7 @@ final class StartCommands {
                 paramLabel = "NEED",
                 split = ",",
                 description =
-                        "What the machines must have, such as network, own-kernel, 'cuda>=12.8' or gpu=hopper; none for no needs.")
+                        "What the machines must have, such as network, own-kernel, vm, 'cuda>=12.8' or gpu=hopper; none for no needs.")
         private List<String> needs;
 
         @Option(names = "--port", paramLabel = "PORT", description = "A port that gets a URL.")

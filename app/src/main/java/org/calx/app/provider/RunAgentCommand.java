@@ -8,6 +8,7 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.provider.agent.Provider;
 import org.calx.provider.agent.RunningAgent;
+import org.calx.provider.internal.vm.Hypervisor.Mode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,14 +48,32 @@ public final class RunAgentCommand implements Callable<Integer> {
             description = "Run each job and login on a kernel of its own, with gVisor's runsc. The choice is kept.")
     private Boolean ownKernel;
 
+    @Option(
+            names = "--vm",
+            negatable = true,
+            description = "Run each job and login in a virtual machine, with QEMU and KVM. The choice is kept.")
+    private Boolean vm;
+
+    @Option(
+            names = "--allow-emulation",
+            description = "With --vm, for tests only: emulate the machines if this host has no KVM.")
+    private boolean allowEmulation;
+
     @Override
     public Integer call() {
         boolean outbound = options.with(network::isAllowed);
         if (!outbound && !blocked.isEmpty()) {
             throw new UserError(ExitCode.USAGE, "--block needs --outbound; without that, jobs reach no network");
         }
+        if (allowEmulation && !Boolean.TRUE.equals(vm)) {
+            throw new UserError(ExitCode.USAGE, "--allow-emulation needs --vm");
+        }
         RunningAgent agent = options.with(whole -> {
             Provider provider = gpus.applyTo(whole);
+            if (vm != null) {
+                Mode mode = allowEmulation ? Mode.KVM_OR_EMULATION : Mode.KVM;
+                provider.setVirtualMachines(vm ? mode : Mode.OFF);
+            }
             if (ownKernel != null) {
                 provider.setOwnKernel(ownKernel, outbound);
             }

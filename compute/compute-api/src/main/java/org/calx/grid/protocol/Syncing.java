@@ -46,6 +46,9 @@ public final class Syncing {
     /** The feature of running each job and login on a kernel of its own. */
     public static final String OWN_KERNEL = "own-kernel";
 
+    /** The feature of running each job and login in a virtual machine. */
+    public static final String VM = "vm";
+
     /** The feature of having {@link #ENTRY_POINT_PROGRAM} in a job's image. */
     public static final String ENTRY_POINT = "entry-point";
 
@@ -179,7 +182,7 @@ public final class Syncing {
             @Field(value = "All present faults. A lease that is not listed works.", max = MAX_FAULTS)
             List<Fault> faults,
 
-            @Field(value = "What its jobs may use, such as `image`, `files` and `ranks`.", max = 20)
+            @Field(value = "What its jobs may use, such as `image`, `files` and `ranks`.", max = 64)
             List<String> features) {}
 
     /** The answer to {@link Sync}. */

@@ -133,12 +133,13 @@ record JobRequest(
 
     private static void checkDocker(TaskFile file, Member first, Map<String, String> secrets) {
         if (!file.needs().contains(Needs.UNCHECKED)
+                && !file.needs().contains(Syncing.VM)
                 && file.runsDocker()
                 && !first.spec().env().containsKey("DOCKER_HOST")
                 && !secrets.containsKey("DOCKER_HOST")) {
             throw new IllegalArgumentException(
                     "it runs Docker, and a job has no Docker daemon; name the container as the job's image instead,"
-                            + " or add needs: unchecked if that command is never reached");
+                            + " add needs: vm and start one, or add needs: unchecked if that command is never reached");
         }
     }
 

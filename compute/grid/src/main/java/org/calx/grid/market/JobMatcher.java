@@ -110,6 +110,7 @@ record JobMatcher(Grid grid, Matcher matcher, FailedStarts failedStarts) {
                     case Syncing.IMAGE -> "runs buyers' images";
                     case Batching.SHARED_VOLUMES -> "shares volumes, and adds local files to them";
                     case Syncing.OWN_KERNEL -> "gives each tenant its own kernel";
+                    case Syncing.VM -> "runs virtual machines";
                     case Syncing.S3 -> "moves data to and from S3";
                     case Syncing.ENTRY_POINT -> "runs an image's entry point";
                     case Syncing.PORTS -> "gives ports URLs";

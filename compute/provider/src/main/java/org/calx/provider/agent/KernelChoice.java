@@ -5,10 +5,13 @@ import java.util.List;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Syncing;
+import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.OwnKernel;
+import org.calx.provider.internal.vm.Hypervisor;
+import org.calx.provider.internal.vm.Vfio;
 
 /**
  * Switches a machine between the host's kernel and one for each tenant.
@@ -22,14 +25,7 @@ record KernelChoice(Tools tools, Path folder) {
         if (choice.isOn() == isOwn) {
             return;
         }
-        if (!"local".equals(site.engineName()) || !Machine.isRoot()) {
-            throw new UserError(ExitCode.USAGE, "--own-kernel needs --engine local and root");
-        }
-        if (!site.engine(tools, folder).held().isEmpty()) {
-            throw new UserError(
-                    ExitCode.CONFLICT,
-                    "tenants keep the kind of kernel that they rented; change it when the machine holds no lease");
-        }
+        requireIdleMachine(site, "--own-kernel");
         choice.set(isOwn);
         if (isOwn) {
             Engine trials = site.trialEngine(tools, folder);
@@ -42,6 +38,38 @@ record KernelChoice(Tools tools, Path folder) {
                 choice.set(false);
                 throw new UserError(ExitCode.UNAVAILABLE, "tenants cannot get their own kernel here: " + failure);
             }
+        }
+    }
+
+    void set(Hypervisor.Mode mode) {
+        Site site = Membership.load(folder).site();
+        Hypervisor hypervisor = new Hypervisor(tools, folder);
+        Hypervisor.Mode before = hypervisor.mode();
+        if (before == mode) {
+            return;
+        }
+        requireIdleMachine(site, "--vm");
+        hypervisor.choose(mode);
+        try {
+            if (hypervisor.isOn()) {
+                new Proofs(tools, site.trialEngine(tools, folder), folder).bootGuest();
+            }
+        } catch (ToolException e) {
+            hypervisor.choose(before);
+            throw new UserError(ExitCode.UNAVAILABLE, "tenants cannot get virtual machines here: " + e.getMessage());
+        } finally {
+            new Vfio(tools).forgetDriver();
+        }
+    }
+
+    private void requireIdleMachine(Site site, String option) {
+        if (!"local".equals(site.engineName()) || !Machine.isRoot()) {
+            throw new UserError(ExitCode.USAGE, option + " needs --engine local and root");
+        }
+        if (!site.engine(tools, folder).held().isEmpty()) {
+            throw new UserError(
+                    ExitCode.CONFLICT,
+                    "tenants keep the kind of kernel that they rented; change it when the machine holds no lease");
         }
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -15,6 +16,7 @@ import org.calx.provider.grade.CpuBenchmark;
 import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Measurement;
 import org.calx.provider.internal.PciAddress;
+import org.calx.provider.internal.vm.Vfio;
 import org.calx.provider.telemetry.Gpu;
 import org.calx.provider.telemetry.Metric;
 import org.calx.provider.telemetry.Report;
@@ -50,8 +52,11 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly, Optional<List<Str
             }
             Tools.Result result = null;
             try {
+                Vfio vfio = new Vfio(tools);
+                Set<String> inGuests = vfio.claimed();
                 result = brief.attempt(command, "");
-                reports.add(ToolOutput.parse(result.text()));
+                boolean isNvidia = "nvidia-smi".equals(command.getFirst());
+                reports.add(ToolOutput.parse(isNvidia ? vfio.complete(result.text(), inGuests) : result.text()));
             } catch (ToolException | UnreadableOutput e) {
                 boolean failed = result == null || result.status() != 0;
                 gaps.add(line + ": "

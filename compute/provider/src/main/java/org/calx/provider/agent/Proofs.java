@@ -23,6 +23,7 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.TrialImage;
+import org.calx.provider.internal.vm.Vfio;
 
 /**
  * Proves by real jobs that images, SSH and the outbound network work. What fails is not offered.
@@ -50,6 +51,10 @@ record Proofs(Tools tools, Engine engine, Path folder) {
 
     private static final String KERNEL = """
         dmesg | grep -q gVisor || { echo "a job does not run on gVisor's kernel"; exit 1; }
+        """;
+
+    private static final String GUEST = """
+        grep -q ' / virtiofs ' /proc/mounts || { echo "a job does not run in a virtual machine"; exit 1; }
         """;
 
     private static final String WORD = "logged-in";
@@ -85,6 +90,10 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         if (node.isEmpty() || engine instanceof KubernetesEngine) {
             return List.of();
         }
+        if (node.get().gpus() > 0 && !new Vfio(tools).claimed().isEmpty()) {
+            // A trial cannot share a GPU with a tenant's guest, so the last results stand.
+            return List.of();
+        }
         if (engine instanceof LocalEngine && Machine.isRoot()) {
             fetchSsh();
         }
@@ -107,13 +116,32 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         if (engine instanceof LocalEngine && features.contains(Syncing.NETWORK)) {
             checks.add(prove(Syncing.NETWORK, failures, "a job has its route", () -> job.briefOutput(ROUTE)));
         }
-        if (features.contains(Syncing.OWN_KERNEL)) {
+        if (features.contains(Syncing.VM)) {
+            checks.add(prove(Syncing.VM, failures, "a job ran in a virtual machine", this::bootGuest));
+            Optional.ofNullable(failures.get(Syncing.VM)).ifPresent(reason -> failures.put(Syncing.OWN_KERNEL, reason));
+        } else if (features.contains(Syncing.OWN_KERNEL)) {
             checks.add(prove(Syncing.OWN_KERNEL, failures, "a job ran on gVisor's kernel", () -> new SelfTest(
                             engine, node.get(), null)
                     .briefOutput(KERNEL + (hasDevices ? GPUS : ""))));
         }
         Disk.save(folder.resolve("proofs.json"), new Failures(failures));
         return checks;
+    }
+
+    /**
+     * Checks the host, and then runs a job in a virtual machine with every GPU.
+     *
+     * @throws ToolException naming all that the host lacks, or else why the job failed
+     */
+    void bootGuest() {
+        String lacking = engine.checks().stream()
+                .filter(check -> check.status() == Check.Status.FAIL)
+                .map(check -> check.name() + ": " + check.found() + " (remedy: " + check.remedy() + ")")
+                .collect(Collectors.joining("; "));
+        if (!lacking.isEmpty()) {
+            throw new ToolException(lacking);
+        }
+        new SelfTest(engine, engine.nodes().getFirst(), null).briefOutput(GUEST + GPUS);
     }
 
     private void fetchSsh() {

@@ -28,6 +28,7 @@ import org.calx.provider.engine.local.Machine;
 import org.calx.provider.engine.local.Sandbox;
 import org.calx.provider.grade.Grading;
 import org.calx.provider.grade.Measurement;
+import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.storage.StorageRules;
 
 /**
@@ -234,6 +235,11 @@ public record Provider(Tools tools, Path folder) {
      */
     public void setOwnKernel(boolean isOwn, boolean hasOutbound) {
         new KernelChoice(tools, folder).set(isOwn, hasOutbound);
+    }
+
+    /** Sets whether the next agent runs tenants in virtual machines, after a trial. Internal: not a supported API. */
+    public void setVirtualMachines(Hypervisor.Mode mode) {
+        new KernelChoice(tools, folder).set(mode);
     }
 
     /** Why each feature that the engine has is not offered. */

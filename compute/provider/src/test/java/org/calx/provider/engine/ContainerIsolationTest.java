@@ -66,7 +66,7 @@ class ContainerIsolationTest extends ContainerTestBase {
             Poll.until("the job starts", () -> engine().submit(second, trying, image));
             awaitReady(trying);
 
-            assertThat(log(trying)).endsWith("results\ncontrol\nNo space left\nready\n");
+            assertThat(log(trying)).endsWith("results\ncontrol\n" + rightsOverOwnKernel() + "No space left\nready\n");
             List<long[]> own = hostRanges(trying);
             assertThat(own).isNotEmpty().allMatch(range -> range[0] > 1_000_000);
             assertThat(hostRanges(neighbour)).isNotEmpty().noneMatch(other -> own.stream()
@@ -160,11 +160,21 @@ class ContainerIsolationTest extends ContainerTestBase {
                 .isEqualTo("lo:\ntap0:\n");
     }
 
+    /** The names of the attempts that succeed because they reach only a kernel that belongs to the tenant. */
+    String rightsOverOwnKernel() {
+        return "";
+    }
+
+    /** The host's process that runs a tenant's code, given the job's first process. */
+    String tenantsProcess(String firstPid) {
+        return firstPid;
+    }
+
     /** From the host's view of a running job's {@code uid_map}: the first of the host's ids, and the one after the last. */
     private List<long[]> hostRanges(Job job) {
         Path pid = folder.resolve(
                 "agent/leases/" + job.key().leaseId() + "/" + job.key().name() + "/container.pid");
-        return Disk.text(Path.of("/proc", Disk.text(pid).orElseThrow(), "uid_map"))
+        return Disk.text(Path.of("/proc", tenantsProcess(Disk.text(pid).orElseThrow()), "uid_map"))
                 .orElseThrow()
                 .lines()
                 .filter(line -> line.matches("[ \\d]+"))

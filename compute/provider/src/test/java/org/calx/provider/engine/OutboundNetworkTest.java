@@ -32,9 +32,10 @@ class OutboundNetworkTest {
     @TempDir
     Path folder;
 
+    Tools system = Tools.system();
+
     @Test
     void aJobReachesPublicAddressesAndNoneOfTheProviders() throws IOException {
-        Tools system = Tools.system();
         Path bin = Files.createDirectory(folder.resolve("bin"));
         LocalEngine engine = new LocalEngine(
                 system.with("PATH", bin + ":" + System.getenv("PATH")),
@@ -86,9 +87,7 @@ class OutboundNetworkTest {
     @Test
     void aPortBelongsToOneJobOfALease() throws IOException {
         LocalEngine engine = new LocalEngine(
-                Tools.system(),
-                folder.resolve("leases"),
-                new Machine(Machine.detect(2).cores(), List.of(), 128, 100));
+                system, folder.resolve("leases"), new Machine(Machine.detect(2).cores(), List.of(), 128, 100));
         engine.allowOutbound(List.of());
         assumeTrue(
                 engine.checks().stream().noneMatch(check -> check.status() == Check.Status.FAIL)

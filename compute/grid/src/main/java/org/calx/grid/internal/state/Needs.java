@@ -25,7 +25,7 @@ public final class Needs {
     private static final int MAX_CHARS = 100;
     private static final String GPU = "(" + String.join("|", Platforms.gpuNames()) + ")";
     private static final Pattern STATED = Pattern.compile(
-            "network|own-kernel|unchecked|(cuda|driver)[<>]=\\d{1,4}(\\.\\d{1,4}){0,2}|processor=(amd64|arm64)|gpu!?="
+            "network|own-kernel|vm|unchecked|(cuda|driver)[<>]=\\d{1,4}(\\.\\d{1,4}){0,2}|processor=(amd64|arm64)|gpu!?="
                     + GPU + "(/" + GPU + ")*");
 
     private Needs() {}
@@ -113,6 +113,7 @@ public final class Needs {
                         + switch (need) {
                             case Syncing.NETWORK -> "gives no internet access";
                             case Syncing.OWN_KERNEL -> "gives tenants no kernel of their own";
+                            case Syncing.VM -> "runs no virtual machines";
                             default -> "does not support that";
                         });
     }

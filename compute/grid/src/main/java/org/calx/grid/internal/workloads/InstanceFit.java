@@ -12,12 +12,12 @@ import org.calx.grid.state.Node;
 
 /** Which nodes suit an instance, and which of its template's images it gets there. */
 public record InstanceFit(Instance instance) {
+    private static final Set<String> ISOLATION = Set.of(Syncing.OWN_KERNEL, Syncing.VM);
 
     /** What its buyer and its template need. A visit to its files needs only the same isolation. */
     public Set<String> needs() {
         Set<String> needs = Needs.combine(instance.needs, instance.templateNeeds);
-        needs.removeIf(
-                need -> Needs.UNCHECKED.equals(need) || instance.isFilesOnly && !Syncing.OWN_KERNEL.equals(need));
+        needs.removeIf(need -> Needs.UNCHECKED.equals(need) || instance.isFilesOnly && !ISOLATION.contains(need));
         return needs;
     }
 

@@ -23,7 +23,8 @@ import tools.jackson.databind.node.ObjectNode;
  * @param hasHostSockets whether its sockets are the host's, in its {@link Outbound} namespace. gVisor's own stack would write frames past the
  *     rules there, so only a job without a network has that
  */
-record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userFlags, boolean hasHostSockets) {
+record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userFlags, boolean hasHostSockets)
+        implements TenantKernel {
     private static final String FILE = "gvisor.json";
     private static final String INSTALL = "install gVisor's current release as its own installation guide describes";
 
@@ -34,7 +35,7 @@ record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userF
     private static final int TTY_GID = 5;
 
     /** runsc passes only the standard descriptors. */
-    private static final List<String> ON_DESCRIPTOR_3 = List.of("-c", "exec /bin/sh \"$@\" 3>&1", "sh");
+    static final List<String> ON_DESCRIPTOR_3 = List.of("-c", "exec /bin/sh \"$@\" 3>&1", "sh");
 
     /** That of a run, if it has one. */
     static Optional<Gvisor> of(LocalRun run) {
@@ -175,14 +176,19 @@ record Gvisor(List<String> runsc, String name, Cgroup cgroup, List<String> userF
                 .collect(Collectors.toCollection(ArrayList::new));
     }
 
-    /** How many processes it has; 0 unless it runs. The host sees none of them. */
-    int processes() {
+    @Override
+    public int processes() {
         Tools.Result table = Tools.system().attempt(command("ps", name), "");
         return table.status() == 0 ? (int) table.text().strip().lines().skip(1).count() : 0;
     }
 
-    /** Sends SIGTERM to all its processes. */
-    void terminate() {
+    @Override
+    public void destroy() {
+        cgroup.destroy();
+    }
+
+    @Override
+    public void terminate() {
         Tools.system().attempt(command("kill", "--all", name, "TERM"), "");
     }
 

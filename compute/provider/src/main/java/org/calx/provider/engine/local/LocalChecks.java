@@ -9,6 +9,8 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Check;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
+import org.calx.provider.internal.vm.Hypervisor;
+import org.calx.provider.internal.vm.Vfio;
 
 /** Whether this machine can isolate tenants, and what else it can offer them. */
 final class LocalChecks {
@@ -134,6 +136,17 @@ final class LocalChecks {
         if (features.contains(Syncing.NETWORK)) {
             checks.add(Outbound.check(tools));
         }
+        if (features.contains(Syncing.VM)) {
+            checks.addAll(new Hypervisor(tools, containers.store().getParent()).checks());
+            IntStream.range(0, machine.gpus().size()).forEach(unit -> checks.add(passthrough(tools, machine, unit)));
+        }
         return checks;
+    }
+
+    private static Check passthrough(Tools tools, Machine machine, int unit) {
+        String found = "NVIDIA's driver does not list " + machine.gpus().get(unit);
+        return machine.pciAddress(unit)
+                .map(new Vfio(tools)::check)
+                .orElseGet(() -> Check.require("GPU passthrough", false, found, "NVIDIA GPUs", "pass --no-vm"));
     }
 }

@@ -216,7 +216,7 @@ public final class LocalEngine implements Engine {
         if (!all.isEmpty() && Files.exists(folder.resolve("drained")) || free.size() < wanted) {
             return false;
         }
-        if (disk != null && !disks.isFree(disk, lease.tenant())) {
+        if (tenancy.awaitsGpus(free.subList(0, wanted)) || disk != null && !disks.isFree(disk, lease.tenant())) {
             return false;
         }
         Optional<Label> label = disk == null ? Optional.empty() : disks.label(disk.diskId());

@@ -11,6 +11,7 @@ import org.calx.provider.Check;
 import org.calx.provider.Tools;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
+import org.calx.provider.internal.vm.Hypervisor;
 
 /** What jobs may use on this machine, whose leases are in {@code folder}. */
 record LocalFeatures(Tools tools, Machine machine, ImageCache images, GpuReset reset, Path folder) {
@@ -39,6 +40,13 @@ record LocalFeatures(Tools tools, Machine machine, ImageCache images, GpuReset r
                         Syncing.PORTS,
                         root)
                 .forEach((feature, isOffered) -> features.addAll(isOffered ? Set.of(feature) : Set.of()));
+        Hypervisor hypervisor = new Hypervisor(tools, folder.getParent());
+        if (hypervisor.isOn()) {
+            features.addAll(Set.of(Syncing.VM, Syncing.OWN_KERNEL));
+        }
+        if (hypervisor.isEmulated()) {
+            features.add(Hypervisor.EMULATED_FEATURE);
+        }
         return features;
     }
 }

@@ -111,7 +111,7 @@ record LocalRun(JobKey job, Path folder) {
     }
 
     private long descendants(ProcessHandle first) {
-        return Gvisor.of(this).map(kernel -> kernel.processes() - 1L).orElseGet(() -> first.descendants()
+        return TenantKernel.of(this).map(kernel -> kernel.processes() - 1L).orElseGet(() -> first.descendants()
                 .count());
     }
 
@@ -178,7 +178,7 @@ record LocalRun(JobKey job, Path folder) {
             kill();
         } else if (first.isPresent() && !Files.exists(folder.resolve("terminated")) && descendants(first.get()) > 0) {
             Disk.write(folder.resolve("terminated"), "");
-            Gvisor.of(this).ifPresentOrElse(Gvisor::terminate, () -> Stream.concat(
+            TenantKernel.of(this).ifPresentOrElse(TenantKernel::terminate, () -> Stream.concat(
                             first.stream(), first.get().descendants())
                     .toList()
                     .forEach(ProcessHandle::destroy));
@@ -204,7 +204,9 @@ record LocalRun(JobKey job, Path folder) {
         return supervisor()
                 .flatMap(supervisor -> Files.exists(pidFile())
                         ? number("container.pid", 0).flatMap(ProcessHandle::of).filter(process -> commandLine(process)
-                                .contains(Gvisor.of(this).map(Gvisor::name).orElse("/calx/init.sh")))
+                                .contains(TenantKernel.of(this)
+                                        .map(TenantKernel::name)
+                                        .orElse("/calx/init.sh")))
                         : supervisor
                                 .descendants()
                                 .filter(process -> isBubblewrap(process)

@@ -12,6 +12,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.internal.DriverRoot;
+import org.calx.provider.internal.vm.Vfio;
 
 /**
  * What a single machine rents out.
@@ -95,7 +96,7 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
                 .findFirst()
                 .map(Path::getParent)
                 .map(dev -> {
-                    Path information = dev.resolveSibling("proc/driver/nvidia/gpus/" + pciBusId + ".0/information");
+                    Path information = Vfio.descriptions(dev.getParent()).resolve(pciBusId + ".0/information");
                     Matcher minor = MINOR.matcher(Disk.text(information).orElse(""));
                     return minor.find() ? gpus.indexOf(dev.resolve("nvidia" + minor.group(1))) : -1;
                 })
@@ -150,10 +151,17 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
 
     /** The PCI address of the NVIDIA GPU at a position, such as {@code 0000:9b:00.0}. */
     Optional<String> pciAddress(int position) {
-        return Disk.list(root().resolve("proc/driver/nvidia/gpus")).stream()
+        return Disk.list(Vfio.descriptions(root())).stream()
                 .map(folder -> folder.getFileName().toString())
                 .filter(address -> gpuAt(address.replaceFirst("\\.0$", "")).equals(Optional.of(position)))
                 .findFirst();
+    }
+
+    /** The PCI addresses of the NVIDIA GPUs among some units. */
+    List<String> pciAddresses(List<Integer> units) {
+        return gpus.isEmpty()
+                ? List.of()
+                : units.stream().flatMap(unit -> pciAddress(unit).stream()).toList();
     }
 
     private Optional<Path> sysFolder(int position) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.internal.vm.GuestNetwork;
 
 /** Connects to ports of running jobs. A socket stays in the network namespace in which it was created. Thread-safe. */
 final class Ports {
@@ -42,7 +43,8 @@ final class Ports {
         CompletableFuture<SocketChannel> result = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("calx-port").start(() -> {
             try {
-                SocketChannel channel = connectInside(process, port);
+                SocketChannel channel =
+                        connectInside(process, port, VirtualMachine.of(run).isPresent());
                 if (!result.complete(channel)) {
                     channel.close();
                 }
@@ -61,11 +63,14 @@ final class Ports {
         }
     }
 
-    private static SocketChannel connectInside(ProcessHandle first, int port) throws IOException {
+    private static SocketChannel connectInside(ProcessHandle first, int port, boolean isGuest) throws IOException {
         Linux.enterNetwork(Path.of("/proc/" + first.pid() + "/ns/net"));
         // Its number may have gone to another process meanwhile.
         if (!first.isAlive()) {
             throw new IOException("the job is not running");
+        }
+        if (isGuest) {
+            return GuestNetwork.connect(port);
         }
         for (InetAddress address : LOOPBACK) {
             SocketChannel channel = SocketChannel.open();

@@ -169,7 +169,7 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
                 .flatMap(row -> Stream.of(row[3].split(",")));
     }
 
-    private static void mount(ArrayNode mounts, String type, String source, String inside, List<String> options) {
+    static void mount(ArrayNode mounts, String type, String source, String inside, List<String> options) {
         options.forEach(mounts.addObject()
                 .put("destination", inside)
                 .put("type", type)

@@ -38,7 +38,7 @@ public final class Sandbox {
     }
 
     /** @param network the namespace to use; without one it gets an empty one */
-    private static List<String> base(boolean usesBubblewrap, Optional<Path> network) {
+    static List<String> base(boolean usesBubblewrap, Optional<Path> network) {
         List<String> command = new ArrayList<>(usesBubblewrap ? words(BUBBLEWRAP) : Unshare.command(network.isEmpty()));
         command.addAll(words("--hostname calx --proc /proc --dev /dev"
                 + " --perms 1777 --tmpfs /tmp --perms 1777 --tmpfs /dev/shm --perms 0755 --dir /etc"

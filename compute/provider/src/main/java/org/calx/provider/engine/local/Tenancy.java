@@ -17,6 +17,8 @@ import org.calx.provider.engine.Scratch;
 import org.calx.provider.internal.CudaProbe;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
+import org.calx.provider.internal.vm.Hypervisor;
+import org.calx.provider.internal.vm.Vfio;
 
 /** A held lease on this machine, and the commands that run as its tenant. @param home the lease's folder */
 record Tenancy(Tools tools, Machine machine, Containers containers, Path home, Holding holding) {
@@ -35,6 +37,12 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
 
     long memoryBytes(int units) {
         return units == 0 ? ACCESS_BYTES : machine.memoryMib() * MIB * units / machine.units();
+    }
+
+    /** Whether a guest, such as that of a trial, still has the GPU of one of these units. */
+    boolean awaitsGpus(List<Integer> units) {
+        return hypervisor().isOn()
+                && machine.pciAddresses(units).stream().anyMatch(new Vfio(tools).claimed()::contains);
     }
 
     /** Starts a job on some of the lease's units. @param imageId null for the sandbox */
@@ -86,7 +94,12 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     }
 
     private boolean hasOwnKernel() {
-        return new OwnKernel(home.getParent().getParent()).isOn();
+        return new OwnKernel(home.getParent().getParent()).isOn()
+                || hypervisor().isOn();
+    }
+
+    private Hypervisor hypervisor() {
+        return new Hypervisor(tools, home.getParent().getParent());
     }
 
     private List<String> container(
@@ -143,6 +156,9 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         Containers.Start start =
                 new Containers.Start(layer.root(), volumes, variables(compatibility, gpus, units), arguments);
         run.expectContainer();
+        if (hypervisor().isOn()) {
+            return new GuestLaunch(hypervisor(), run, layer, image, limits).command(start, machine.pciAddresses(units));
+        }
         return hasOwnKernel()
                 ? Gvisor.run(run, layer, image, limits, start)
                 : containers.run(run, image, limits, start);
@@ -202,8 +218,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
 
     private void clear(LocalRun run) {
         JobKey job = run.job();
-        Gvisor.of(run).ifPresent(kernel -> {
-            kernel.cgroup().destroy();
+        TenantKernel.of(run).ifPresent(kernel -> {
+            kernel.destroy();
             Layer.unmount(tools, containers.mounts(job));
         });
         containers.stop(job);
@@ -231,7 +247,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     ProcessBuilder packer(LocalRun run) {
         Workspace space = workspace(run);
         List<String> command = sandbox(run, scratch().files(run.job()), space, List.of(), Optional.empty());
-        if (Gvisor.of(run).isPresent()) {
+        if (TenantKernel.of(run).isPresent()) {
             // It keeps files open on the host after the job has closed them.
             command.addAll(List.of("--setenv", "CALX_FILES_STAY_OPEN", "1"));
         }
@@ -252,6 +268,10 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     /** In a running job, so that its processes and ports are in reach; without one, in the sandbox that the lease's logins share. */
     ProcessBuilder sshd(Optional<LocalRun> running, String publicKey) {
         LocalRun run = running.orElseGet(this::idle);
+        Optional<VirtualMachine> guest = VirtualMachine.of(run);
+        if (guest.isPresent()) {
+            return tools.builder(guest.get().exec(login(run).command(publicKey)));
+        }
         long first = run.awaitStart().pid();
         boolean isOlder = !login(run).exists();
         List<String> server = isOlder
