@@ -38,6 +38,7 @@ interface Entry {
   to_s?: number;
   currency: string;
   legs: Leg[];
+  lost?: 'open' | 'booked' | 'reversed' | 'dismissed';
 }
 
 /** A deal's entries, newest first, one page at a time. */
@@ -64,8 +65,8 @@ export default function Entries({ service, kind, number, isOperator }: DealProps
         <>
           {entries.length === 0 && <Empty>{texts.none}</Empty>}
           <ul className={css.entries}>
-            {entries.map((entry) => (
-              <EntryItem key={entry.entry_id} entry={entry} route={route} />
+            {entries.map((entry, place) => (
+              <EntryItem key={place} entry={entry} route={route} />
             ))}
           </ul>
           <Row>
@@ -79,12 +80,13 @@ export default function Entries({ service, kind, number, isOperator }: DealProps
 }
 
 function EntryItem({ entry, route }: { entry: Entry; route: (leg: Leg) => string }) {
-  const { name } = useEntryTexts();
+  const { texts, name } = useEntryTexts();
   const isInCents = entry.legs.every(({ amount }) => Number(amount.toFixed(CENT_DECIMALS)) === amount);
   return (
     <li>
       <div className={css.line}>
         <b>{name(entry.type)}</b>
+        {entry.lost && <span className="muted">{texts.lost[entry.lost]}</span>}
         <Time s={entry.time_s} />
       </div>
       {entry.to_s && (

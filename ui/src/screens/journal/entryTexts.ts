@@ -8,6 +8,9 @@ export const NAMES: typeof PURPOSES = {
   // Types of entry
   opening: { en: 'Opening balance', zh: '期初余额' },
   adjustment: { en: 'Adjustment by the operator', zh: '运营方调整' },
+  recovery: { en: 'Correction after a loss of data', zh: '数据丢失后的更正' },
+  recovered: { en: 'Payment', zh: '付款' },
+  deal: { en: 'Funds', zh: '资金' },
   rent_hold: { en: 'Rent held', zh: '冻结租金' },
   order_hold: { en: 'Order value held', zh: '冻结委托金额' },
   bond_hold: { en: 'Bond held', zh: '冻结履约保证金' },
@@ -89,6 +92,7 @@ export const NAMES: typeof PURPOSES = {
 const en = {
   none: 'This deal has moved none of your money.',
   others: 'Other parties',
+  lost: { open: 'lost, undecided', booked: 'lost, booked', reversed: 'lost, reversed', dismissed: 'lost, dismissed' },
   held: (pocket: string) => `${pocket} (held)`,
   youOwe: 'You owe',
   owedToYou: 'Owed to you',
@@ -100,6 +104,7 @@ const en = {
 const zh: typeof en = {
   none: '这笔交易尚未涉及您的资金。',
   others: '其他方',
+  lost: { open: '已丢失，待处理', booked: '已丢失，已补记', reversed: '已丢失，已冲正', dismissed: '已丢失，已关闭' },
   held: (pocket) => `${pocket}（冻结）`,
   youOwe: '应付',
   owedToYou: '应收',

@@ -28,7 +28,9 @@ export function OpenItemActions({ service, item }: { service: string; item: Open
   const [kind = '', number] = item.deal.split(' ');
   return (
     <>
-      {item.kind === 'audit' && <EntriesButton isOperator service={service} kind={kind} number={Number(number)} />}
+      {['audit', 'payments', 'usage'].includes(item.kind) && (
+        <EntriesButton isOperator service={service} kind={kind} number={Number(number)} />
+      )}
       {item.step && (
         <code>{`calx venue recover --dir FOLDER --${item.state === 'reversing' ? 'reverse' : 'book'} ${service}-${item.item_id}`}</code>
       )}

@@ -1,5 +1,6 @@
 package org.calx.app.operate;
 
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.calx.app.UserError;
 import org.calx.app.internal.journal.EntryListing;
 import org.calx.app.operate.RecoveryDesk.Item;
 import org.calx.service.internal.recovery.Recovery;
+import org.calx.service.internal.recovery.RecoveryApi.Correction;
 import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
 import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
 import org.calx.service.internal.recovery.RecoveryApi.ItemState;
@@ -33,6 +35,9 @@ import picocli.CommandLine.Parameters;
         description = "List and settle what a venue has lost in a restore or a failover.",
         footer = "The venue must run. The exit code is 1 while a listed or decided item is open.")
 public final class RecoverCommand implements Callable<Integer> {
+    private static final int MICRO_DIGITS = 6;
+    private static final BigDecimal MAX_AMOUNT = BigDecimal.valueOf(1_000_000_000);
+
     @Parameters(paramLabel = "FOLDER", description = "The venue's folder.")
     private Path folder;
 
@@ -86,8 +91,48 @@ public final class RecoverCommand implements Callable<Integer> {
         @Option(
                 names = "--entries",
                 paramLabel = "DEAL",
-                description = "Show the journal of a deal, such as grid/lease/5, with all legs.")
+                description = "Show the journal of a deal, such as grid/lease/5, with all legs and its lost entries.")
         private String deal;
+
+        @ArgGroup(exclusive = false)
+        private Transfer transfer;
+    }
+
+    private static final class Transfer {
+        @Option(
+                names = "--correct",
+                paramLabel = "ITEM",
+                description = "Settle the item's deal by a transfer. A second operator must run the same command.")
+        private String item;
+
+        @Option(names = "--payer", paramLabel = "N", description = "The account that pays.")
+        private int payerId;
+
+        @Option(names = "--payee", paramLabel = "N", description = "The account that receives.")
+        private int payeeId;
+
+        @Option(names = "--amount", paramLabel = "AMOUNT", description = "In the service's currency.")
+        private BigDecimal amount;
+
+        void check() {
+            if (item == null || payerId <= 0 || payeeId <= 0 || amount == null) {
+                throw new UserError(
+                        ExitCode.USAGE, "a transfer needs --correct ITEM, --payer N, --payee N and --amount AMOUNT");
+            }
+            if (amount.signum() <= 0 || amount.compareTo(MAX_AMOUNT) > 0 || amount.scale() > MICRO_DIGITS) {
+                throw new UserError(
+                        ExitCode.USAGE,
+                        "--amount must be above 0 and at most " + MAX_AMOUNT + ", with up to six decimals");
+            }
+        }
+
+        Correction of(long itemId) {
+            return new Correction(
+                    itemId,
+                    payerId,
+                    payeeId,
+                    amount.movePointRight(MICRO_DIGITS).longValueExact());
+        }
     }
 
     @Override
@@ -109,7 +154,13 @@ public final class RecoverCommand implements Callable<Integer> {
                 System.out.println(json ? ApiJson.MAPPER.writeValueAsString(listing) : listing.table());
                 return ExitCode.OK;
             }
-            List<Item> items = names.isEmpty() ? desk.list(action.closed) : decide(desk, names);
+            List<Item> items;
+            if (action.transfer != null) {
+                action.transfer.check();
+                items = desk.correct(action.transfer.item, action.transfer::of, access.key());
+            } else {
+                items = names.isEmpty() ? desk.list(action.closed) : decide(desk, names);
+            }
             String none = desk.failures().isEmpty() ? "there are no such items" : "no items so far";
             String text = items.isEmpty()
                     ? (names.isEmpty() && !action.closed && desk.failures().isEmpty() ? "nothing is open" : none)

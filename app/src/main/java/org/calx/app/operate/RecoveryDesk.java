@@ -2,6 +2,7 @@ package org.calx.app.operate;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.calx.api.client.SigningKey;
 import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -114,6 +116,21 @@ final class RecoveryDesk {
                 Long.parseLong(parts.group(3)),
                 params ->
                         ApiJson.MAPPER.treeToValue(service.call(JournalApi.FULL, params), JournalApi.EntryPage.class));
+    }
+
+    /** Signs a correcting transfer for an item, and carries it out if it has enough signatures. Returns the transfer's own item. */
+    List<Item> correct(String name, LongFunction<RecoveryApi.Correction> transfer, SigningKey key) {
+        ServiceClient service = services.get(parse(name).group(1));
+        RecoveryApi.Correction order = transfer.apply(Long.parseLong(parse(name).group(2)));
+        String signature = HexFormat.of().formatHex(key.sign(order.signedBytes(service.name())));
+        Map<String, Object> params = ApiJson.MAPPER.convertValue(
+                new RecoveryApi.SignedCorrection(order, signature), new TypeReference<>() {});
+        Item item = item(service, service.call(RecoveryApi.CORRECT, params));
+        return item.view.state() == ItemState.BOOKING
+                ? decide(
+                        List.of(item.name),
+                        id -> new DecideItem(id, RecoveryApi.ItemDecision.BOOK, Optional.empty(), Optional.empty()))
+                : List.of(item);
     }
 
     /** Repeats each decision, and signs its steps, while that moves its item on. Returns the items as they then are. */

@@ -11,6 +11,7 @@ import static org.calx.grid.Market.h100;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -191,7 +192,7 @@ class JobDeadlinesTest extends MarketTestBase {
     /** The store knows two spot hours, and a fallback from 2.6 hours on. */
     @ParameterizedTest
     @ValueSource(ints = {15, 23, 30})
-    void spotHoursThatTheStoreHasLostArePaidOnce(int lostTicks) throws IOException {
+    void spotHoursThatTheStoreHasLostAreListed(int lostTicks) throws IOException {
         submit(FILE);
         pass(TICK_S);
         long spot = latest().job().leaseId();
@@ -213,11 +214,16 @@ class JobDeadlinesTest extends MarketTestBase {
                         "decide_open_item", Map.of("item_id", item.get("item_id"), "decision", "book")));
         recover();
 
-        assertThat(finish(JobState.SUCCEEDED, DUE_S))
-                .isEqualByComparingTo(market.gain(ALICE).negate());
-        assertThat(market.lease(ALICE, spot).billed())
-                .as("0.80 a tick")
-                .isGreaterThanOrEqualTo(BigDecimal.valueOf(8L * (1 + lostTicks), 1));
+        BigDecimal cost = finish(JobState.SUCCEEDED, DUE_S);
+        BigDecimal unbilledHours = BigDecimal.valueOf(8 * (lostTicks * TICK_S - 2 * HOUR))
+                .divide(BigDecimal.valueOf(HOUR), 2, RoundingMode.HALF_UP);
+        assertThat(items().toString()).contains(unbilledHours.signum() > 0 ? unbilledHours + " unit-hours" : "[]");
+        market.allow(Market.SELLER, 1_000);
+        items().forEach(item ->
+                market.unlisted("decide_open_item", Map.of("item_id", item.get("item_id"), "decision", "reverse")));
+        recover();
+
+        assertThat(cost).isEqualByComparingTo(market.gain(ALICE).negate());
         assertThat(items()).isEmpty();
     }
 

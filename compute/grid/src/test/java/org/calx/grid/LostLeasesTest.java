@@ -1,7 +1,6 @@
 package org.calx.grid;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.BOB;
 import static org.calx.grid.Market.HOUR;
@@ -14,14 +13,13 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.protocol.Health.NodeState;
 import org.calx.service.internal.facts.EstateFacts.RentSale;
+import org.calx.service.internal.journal.JournalApi.EntryPage;
 import org.calx.service.internal.recovery.CashCommand;
-import org.calx.service.internal.recovery.LostNote;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,75 +27,79 @@ import tools.jackson.databind.JsonNode;
 
 /** The store has lost a whole lease. */
 class LostLeasesTest extends LossTestBase {
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void deliveredHoursArePaidAndTaxedOnce(boolean isByCard) throws IOException {
-        if (isByCard) {
-            cards.pay(ALICE, "200", false);
-            startS = market.nowS;
-        }
-        market.loseCommitsOf(() -> {
-            market.rent(ALICE, h100(8, 10, Tier.STANDARD));
-            market.settle();
-        });
-        assertThat(market.gain(SELLER)).isPositive();
-        decide("book");
-        assertThat(items().toString()).contains("waits for the usage report of cluster 1");
-
-        report(cluster, "a", 4);
-
-        assertThat(items()).isEmpty();
-        assertThat(market.gain(SELLER)).as("76.16 less 2.5 %").isEqualByComparingTo("74.256");
-        assertThat(market.gain(ALICE)).isEqualByComparingTo(isByCard ? "0" : "-76.16");
-        assertThat(cards.credit(ALICE)).isEqualByComparingTo(isByCard ? "123.84" : "0");
-        assertThat(market.held(ALICE)).isZero();
-        assertThat(market.billed(ALICE)).isEqualByComparingTo("76.16");
-        assertThat(market.lease(ALICE, 1).leaseId()).isEqualTo(1);
-        beginFebruary();
-        assertThat(balances(january("close_books")))
-                .containsEntry("Liabilities:Tax:Output", -12.16)
-                .doesNotContainKey("Assets:UnsettledRent");
-    }
-
     @Test
-    void anAgentGetsNoMoreThanTheLogAllows() throws IOException {
-        SimulatedCluster stranger = market.cluster(RIVAL, 1, "9", 0);
-        market.loseCommitsOf(() -> {
-            market.rent(ALICE, h100(8, 10, Tier.STANDARD));
-            market.skip(HOUR);
-        });
-        market.skip(2 * HOUR);
-        report(cluster, "a", 3);
-        report(cluster, "b", 3);
-        report(stranger, "a", 3);
-        decide("book");
-
-        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
-        assertThat(market.gain(RIVAL)).isZero();
-    }
-
-    /** One hour, and a fifth of the other five. */
-    @Test
-    void aLostReleaseFeeDoesNotPassForPaidHours() throws IOException {
+    void paidHoursStandAndEachPartySeesItsLostEntries() throws IOException {
         market.loseCommitsOf(() -> {
             market.rent(ALICE, h100(8, 6, Tier.STANDARD));
             market.pass(HOUR);
             market.act(ALICE, "release", Map.of("lease_id", 1));
         });
         report(cluster, "a", 1);
+        assertThat(entries(ALICE))
+                .containsExactlyInAnyOrder("rent_hold 114.24 open", "release_fee 19.04 open", "release 76.16 open");
+
         decide("book");
 
-        assertThat(items()).isEmpty();
-        assertThat(market.gain(ALICE)).isEqualByComparingTo("-38.08");
-        assertThat(market.gain(SELLER)).as("19.04 + 18.564").isEqualByComparingTo("37.604");
+        assertThat(market.gain(ALICE)).as("a fifth of five hours").isEqualByComparingTo("-19.04");
+        assertThat(market.held(ALICE)).isZero();
+        assertThat(entries(ALICE)).contains("recovery 19.04 -", "rent_hold 114.24 booked");
+        assertThat(entries(SELLER)).containsExactly("release_fee 19.04 booked");
+        assertThat(entries(BOB)).isEmpty();
+        assertThat(items()).singleElement().asString().contains("8.00 unit-hours", "--correct");
     }
 
-    @Test
-    void anEqualPaymentOfAnotherLeaseIsNoSoldRent() {
-        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
-        restore(LostNote.of(0, "sold_rent", SELLER, 1, BOB, 10_000_000, SELLER, 2), archived(BOB, 10_000_000));
+    private List<String> entries(int accountId) {
+        return market
+                .call(accountId, "get_entries", Map.of("kind", "lease", "number", 1), EntryPage.class)
+                .entries()
+                .stream()
+                .map(entry -> entry.type() + " " + entry.legs().getFirst().amount() + " "
+                        + entry.lost().orElse("-"))
+                .toList();
+    }
 
-        assertThat(items().toString()).contains("to account " + BOB);
+    /** The last release stored the lease's terms with its usage, and a choice of payees with each item. */
+    @Test
+    void anItemOfAnEarlierReleaseGoesOn() {
+        market.skip(2 * HOUR);
+        String data = "{'id':1,'cluster_id':1,'terms':null,'is_reported':true,'usage':{'b':{'steps':{'%d':8,'%d':0}}}}"
+                .formatted(startS, startS + HOUR)
+                .replace("'", "\\\"");
+        String body = """
+        {"id":1,"state":"open","moves":[],"payee_choices":[],"difference":{"kind":"usage","key":"cluster 1 lease 1",
+        "deal":"lease 1","description":"","accounts":[3],"book":null,"reverse":"","needs_account":false,"data":"%s"}}""";
+        market.grid.store.transact(sql -> sql.update(
+                "INSERT INTO calx_open_item VALUES (1, 'usage', 'cluster 1 lease 1', TRUE, TRUE, ?)",
+                body.formatted(data)));
+        restore();
+
+        report(cluster, "a", 2);
+
+        assertThat(items()).singleElement().asString().contains("24.00 unit-hours");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rentWhoseSaleIsLostIsPaidOnce(boolean isSaleBack) throws IOException {
+        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
+        market.pass(HOUR);
+        market.loseCommitsOf(() -> {
+            sellRent(BOB);
+            market.settle();
+        });
+        if (isSaleBack) {
+            sellRent(BOB);
+        }
+        decide("book");
+        market.settle();
+        rounds();
+        assertThat(items()).hasSize(isSaleBack ? 0 : 1);
+
+        market.allow(SELLER, 1_000);
+        decide("reverse");
+        market.settle();
+
+        assertRentShares(isSaleBack ? "8.564" : "18.564", isSaleBack ? "10" : "0");
     }
 
     @Test
@@ -108,7 +110,7 @@ class LostLeasesTest extends LossTestBase {
                 market.pass(HOUR + 7);
             }
         });
-        report(cluster, "a", 4);
+
         decide("book");
         market.settle();
 
@@ -141,10 +143,6 @@ class LostLeasesTest extends LossTestBase {
             market.skip(HOUR);
         });
         decide("book");
-        cluster.heartbeat();
-        rounds();
-        market.skip(60);
-        rounds();
 
         assertThat(items()).isEmpty();
         assertThat(market.gain(ALICE)).isZero();
@@ -165,117 +163,10 @@ class LostLeasesTest extends LossTestBase {
         assertThat(market.gain(SELLER)).isEqualByComparingTo("10");
     }
 
-    @Test
-    void theArchiveIsAWitnessToo() {
-        market.skip(2 * HOUR);
-        restore(
-                archived(CashCommand.HELD, 38_080_000),
-                LostNote.of(0, "rent 1 1 38080000", startS, "2380000 1 3 8", startS + 2 * HOUR, "STANDARD A H100"));
-        report(cluster, "a", 1);
-        decide("book");
-
-        assertThat(items()).isEmpty();
-        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
-        assertThat(market.gain(SELLER)).isEqualByComparingTo("18.564");
-    }
-
-    @Test
-    void rentWhoseSaleARestoreHasUndoneIsPaidToItsProvider() {
-        market.skip(2 * HOUR);
-        restore(
-                archived(CashCommand.HELD, 38_080_000),
-                LostNote.of(0, "rent 1 1 38080000", startS, "2380000 1 3 8", startS + 2 * HOUR, "STANDARD A H100"),
-                LostNote.of(0, "sold_rent", SELLER, 1, BOB, 10_000_000, SELLER),
-                archived(BOB, 10_000_000));
-        report(cluster, "a", 1);
-        decide("book");
-
-        assertThat(items()).isEmpty();
-        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
-        assertThat(market.gain(SELLER)).isEqualByComparingTo("18.564");
-        assertThat(market.gain(BOB)).isZero();
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void rentWhoseSaleAFailoverHasTakenIsPaidOnce(boolean isLeaseLost) throws IOException {
-        loseSale(isLeaseLost);
-        meterAndBook();
-        assertThat(items()).singleElement().asString().contains("lease 1", "account 2 has received 10.00");
-
-        decide("reverse");
-        assertRentShares("18.564", "0");
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anInvestorKeepsTheRentOfALostSaleThatComesBack(boolean isLeaseLost) throws IOException {
-        loseSale(isLeaseLost);
-        sellRent();
-        meterAndBook();
-
-        assertRentShares("8.564", "10");
-    }
-
-    @Test
-    void rentIsPaidOnceIfItsSaleComesBackAfterARestore() {
-        market.rent(ALICE, h100(8, 1, Tier.STANDARD));
-        restore(LostNote.of(0, "sold_rent", SELLER, 1, BOB, 10_000_000, SELLER), archived(BOB, 10_000_000));
-        sellRent();
-        market.settle();
-        meterAndBook();
-
-        decide("reverse");
-        assertRentShares("8.564", "10");
-    }
-
-    @Test
-    void anInvestorRepaysOnceIfTheStoreGoesBackTwice() throws IOException {
-        market.loseCommitsOf(() -> {
-            assertThatNoException().isThrownBy(() -> loseSale(true));
-            meterAndBook();
-            decide("reverse");
-        });
-        report(cluster, "a", 1);
-        meterAndBook();
-
-        assertRentShares("18.564", "0");
-    }
-
-    private void loseSale(boolean isLeaseLost) throws IOException {
-        if (!isLeaseLost) {
-            market.rent(ALICE, h100(8, 1, Tier.STANDARD));
-            market.pass(HOUR);
-        }
-        market.loseCommitsOf(() -> {
-            if (isLeaseLost) {
-                market.rent(ALICE, h100(8, 1, Tier.STANDARD));
-            }
-            sellRent();
-            market.settle();
-        });
-        assertThat(market.gain(BOB)).isEqualByComparingTo("10");
-        if (isLeaseLost) {
-            report(cluster, "a", 1);
-        }
-    }
-
-    /** Bob has bought the first 10 of the rent, as the finance service would report it. */
-    private void sellRent() {
-        sellRent(BOB);
-    }
-
     private void sellRent(int investorId) {
         GridService service = (GridService) market.grid.service;
         RentSale sale = new RentSale(1, 1, SELLER, investorId, 0, 10_000_000, 0, true, true, List.of());
         service.grid.transact(() -> new LeaseFacts(service.grid, service.bills).sync(List.of(sale)));
-    }
-
-    private void meterAndBook() {
-        decide("book");
-        market.settle();
-        rounds();
-        assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
     }
 
     private void assertRentShares(String providers, String investors) {
@@ -283,23 +174,6 @@ class LostLeasesTest extends LossTestBase {
         assertThat(market.gain(ALICE)).isEqualByComparingTo("-19.04");
         assertThat(market.gain(SELLER)).isEqualByComparingTo(providers);
         assertThat(market.gain(BOB)).isEqualByComparingTo(investors);
-        assertThat(market.grid.runtime.problems()).isEmpty();
-    }
-
-    @Test
-    void aLostLeaseIsBilledInFullIfItsBuyerHadBoughtItsRent() throws IOException {
-        market.loseCommitsOf(() -> {
-            market.rent(ALICE, h100(8, 1, Tier.STANDARD));
-            sellRent(ALICE);
-            market.settle();
-        });
-        report(cluster, "a", 1);
-
-        meterAndBook();
-
-        assertThat(market.billed(ALICE)).isEqualByComparingTo("19.04");
-        assertThat(market.held(ALICE)).isZero();
-        assertThat(items()).isEmpty();
         assertThat(market.grid.runtime.problems()).isEmpty();
     }
 
@@ -326,7 +200,7 @@ class LostLeasesTest extends LossTestBase {
 
         assertThat(market.gain(ALICE)).isEqualTo(buyersGain);
         assertThat(market.billed(ALICE)).isZero();
-        assertThat(items().toString()).contains("settle it by hand");
+        assertThat(items().toString()).contains("8.00 unit-hours");
     }
 
     @Test

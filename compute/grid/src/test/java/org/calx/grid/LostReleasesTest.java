@@ -51,6 +51,12 @@ class LostReleasesTest extends LossTestBase {
         decide("book");
 
         assertThat(market.lease(ALICE, 1).state()).isEqualTo(LeaseState.ENDED);
+        market.settle();
+        rounds();
+        assertThat(items()).isEmpty();
+        assertThat(market.gain(SELLER))
+                .as("the fee of 19.04, and 18.564 for one hour")
+                .isEqualByComparingTo("37.604");
     }
 
     @Test

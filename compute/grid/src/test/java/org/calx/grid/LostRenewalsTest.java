@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
@@ -38,7 +37,7 @@ class LostRenewalsTest extends InstanceTestBase {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void anInstancesLostHoursArePaidOnce(boolean isOldAgent) throws IOException {
+    void anInstancesLostHoursAreListed(boolean isOldAgent) throws IOException {
         if (isOldAgent) {
             host.features.remove(Drawing.FEATURE);
         }
@@ -46,26 +45,24 @@ class LostRenewalsTest extends InstanceTestBase {
         loseFourHours(id, () -> {});
 
         market.call(ALICE, "delete_instance", BOX, JsonNode.class);
-        assertFourHoursPaid(id);
+        assertBilledAndListed("2", "3.00");
     }
 
     @Test
-    void aRentalsLostExtensionIsPaidOnce() throws IOException {
+    void aRentalsLostExtensionIsListed() throws IOException {
         long id = market.rent(ALICE, h100(1, 1, Tier.STANDARD)).leaseId();
         loseFourHours(id, () -> market.act(ALICE, "extend", Map.of("lease_id", id, "end_s", market.nowS + 4 * HOUR)));
 
-        assertFourHoursPaid(id);
+        assertBilledAndListed("2", "3.00");
     }
 
-    /** Four renewals leave 3 of the allowance: enough for the next hour, but not for the three lost ones. */
     @Test
-    void hoursWhoseRentCannotBeHeldAreAnItemAndTheInstanceRunsOn() throws IOException {
+    void anInstanceRunsOnAfterItsLostHours() throws IOException {
         long id = create().leaseId().orElseThrow();
-        market.allow(ALICE, 11);
         loseFourHours(id, () -> {});
 
         assertThat(market.lease(ALICE, id).state()).isEqualTo(LeaseState.RUNNING);
-        assertThat(items().toString()).contains("a change of its hours is lost");
+        assertThat(items().toString()).contains("that are not billed");
     }
 
     @Test
@@ -76,7 +73,7 @@ class LostRenewalsTest extends InstanceTestBase {
         long id = create().leaseId().orElseThrow();
         loseFourHours(id, () -> market.act(ALICE, "release", Map.of("lease_id", hoursId)));
 
-        assertThat(items().toString()).contains("a change of its hours is lost");
+        assertThat(items().toString()).contains("that are not billed");
     }
 
     @Test
@@ -110,36 +107,12 @@ class LostRenewalsTest extends InstanceTestBase {
                 .containsExactly("lease " + id);
     }
 
-    /** Its first hour and the quarter after the outage cost 2.50, whatever its agent reports for the time between. */
     @Test
-    void theTimeInWhichALostLeaseHadLapsedStaysFree() throws IOException {
-        long startS = market.nowS;
-        AtomicLong id = new AtomicLong();
-        market.loseCommitsOf(() -> {
-            id.set(create().leaseId().orElseThrow());
-            host.jump(3 * HOUR);
-            host.jump(HOUR / 4);
-        });
-
-        reportAndBook(id.get(), "a", startS);
-
-        assertThat(market.billed(ALICE)).isEqualByComparingTo("2.50");
-    }
-
-    @Test
-    void hoursOnTheNodeOfALostMoveArePaid() throws IOException {
+    void hoursOnTheNodeOfALostMoveAreListed() throws IOException {
         long id = market.rent(ALICE, h100(1, 4, Tier.STANDARD)).leaseId();
         loseFourHours(id, "spare", () -> {});
 
-        assertFourHoursPaid(id);
-    }
-
-    private void assertFourHoursPaid(long leaseId) {
-        host.pass(4 * HOUR);
-        rounds();
-        assertThat(market.billed(ALICE)).as("%s", market.lease(ALICE, leaseId)).isEqualByComparingTo("8");
-        assertSettledAt("8");
-        assertThat(items()).isEmpty();
+        assertBilledAndListed("0", "4.00");
     }
 
     private void loseFourHours(long leaseId, Runnable first) throws IOException {
@@ -179,5 +152,21 @@ class LostRenewalsTest extends InstanceTestBase {
 
     private List<JsonNode> items() {
         return market.unlisted("get_open_items", Map.of()).valueStream().toList();
+    }
+
+    /** What was paid for the listed hours goes back, so that one transfer can pay for all of them. */
+    private void assertBilledAndListed(String billed, String hours) {
+        host.pass(4 * HOUR);
+        rounds();
+        assertThat(items().toString()).contains(hours + " unit-hours");
+
+        market.allow(Market.SELLER, 1_000);
+        items().forEach(item ->
+                market.unlisted("decide_open_item", Map.of("item_id", item.get("item_id"), "decision", "reverse")));
+        rounds();
+
+        assertThat(market.billed(ALICE)).isEqualByComparingTo(billed);
+        assertSettledAt(billed);
+        assertThat(items()).isEmpty();
     }
 }

@@ -5,8 +5,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.calx.api.client.ExchangeCommands;
-import org.calx.model.AccountStatus;
-import org.calx.model.ProtocolVersion;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.internal.facts.PaymentLinks;
 import org.calx.service.internal.recovery.CashCommand;
@@ -14,27 +12,13 @@ import org.calx.service.internal.recovery.CashEvents;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.RecoveryHost;
 import org.calx.service.store.Transaction;
+import org.calx.view.VenueMirror;
 
 /** Gives {@link Recovery} a runtime's store and outbox. */
 record RuntimeRecovery(ServiceRuntime runtime, Supplier<Outbox> outbox) implements RecoveryHost {
     @Override
     public int senderId() {
         return runtime.client().senderId();
-    }
-
-    @Override
-    public long logNs() {
-        return runtime.venue().estimatedLogNs();
-    }
-
-    @Override
-    public Optional<AccountStatus> statusOf(int accountId) {
-        return runtime.venue().accounts().find(accountId).map(account -> account.status());
-    }
-
-    @Override
-    public boolean hasNotes() {
-        return runtime.venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
     }
 
     @Override
@@ -84,5 +68,10 @@ record RuntimeRecovery(ServiceRuntime runtime, Supplier<Outbox> outbox) implemen
                 events.holdEvent(),
                 events.postedEvent(),
                 PaymentPurpose.of(purpose, DealHooks.kind(deal), DealHooks.number(deal)));
+    }
+
+    @Override
+    public VenueMirror venue() {
+        return runtime.venue();
     }
 }

@@ -42,7 +42,8 @@ final class AfterLoss {
     static List<Message> unknown(Book chain, List<Message> messages) {
         long maxId = chain.nextId() + MAX_LOST_IDS;
         return messages.stream()
-                .filter(message -> isUnknown(chain, message) && message.subject() > 0 && message.subject() < maxId)
+                .filter(message -> isUnknown(chain, message) && message.subject() > 0)
+                .filter(message -> message.subject() < maxId || message.subject() >= Refunds.FIRST_ID)
                 .toList();
     }
 

@@ -100,7 +100,7 @@ record Book(Transaction sql, long nowS, long chainId) {
     }
 
     long nextId() {
-        return TRANSFERS.nextId(sql);
+        return sql.numberAfter(sql.number("SELECT MAX(id) FROM transfer WHERE id < ?", Refunds.FIRST_ID));
     }
 
     Transfer save(Transfer t) {

@@ -17,12 +17,14 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.calx.bridge.chain.Order;
 import org.calx.bridge.chain.Transactor;
 import org.calx.bridge.tool.Cosigner;
 import org.calx.model.AccountStatus;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.JournalStore;
 import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.store.Store;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +140,29 @@ class PaymentsTest extends BridgeTestBase {
         world.deposit(world.alice, ALICE, 1_000);
         world.finalise();
         assertThat(world.gain(ALICE)).isEqualTo(990);
+    }
+
+    @Test
+    void aRefundThatOnlyItsSignersRememberIsTheSameOrderAgain() throws IOException {
+        backUp();
+        world.deposit(world.bob, 999, 70);
+        world.finalise();
+        Order lost = Cosigner.unsigned(world.as(0)).getFirst().order();
+        world.pass(Duration.ofMinutes(1));
+        try (Store backup = Store.sqlite(folder.resolve("backup.db"))) {
+            // A restore without an archive leaves no note of the refund.
+            backup.transact(sql -> {
+                new BridgeProvider().afterLoss(sql);
+                return sql.update("UPDATE calx_failover SET first_event = ?", Long.MAX_VALUE);
+            });
+        }
+
+        turnBack();
+        world.settle();
+
+        assertThat(Cosigner.unsigned(world.as(0)))
+                .extracting(each -> each.order())
+                .containsExactly(lost);
     }
 
     @Test

@@ -79,6 +79,7 @@ final class Venue implements AutoCloseable {
     final ClockedVenue clocked = new ClockedVenue(START.atTime(12, 0).toInstant(ZoneOffset.UTC), START);
     final VenueMirror mirror = new VenueMirror(Detail.ACCOUNTS);
     final ExchangeClient operator;
+    final SigningKey operatorKey = SigningKey.generate();
     final HostedService finance;
     final Path folder;
     long nowS = START.atTime(12, 0).toEpochSecond(ZoneOffset.UTC);
@@ -106,9 +107,8 @@ final class Venue implements AutoCloseable {
         Files.writeString(
                 folder.resolve("finance.conf"),
                 "grid-sender = 22\ncustody-accounts = [6]\nfunds.H100-2X { account = 7, sender = 107, manager = 6, product = H100, leverage = 2, fee = 0.0365 }");
-        SigningKey key = SigningKey.generate();
-        clocked.done(clocked.operator.setOperatorKey(1, SenderRole.OPERATOR, key.publicKey()));
-        operator = clocked.exchange.client(1, 2, key);
+        clocked.done(clocked.operator.setOperatorKey(1, SenderRole.OPERATOR, operatorKey.publicKey()));
+        operator = clocked.exchange.client(1, 2, operatorKey);
         done(operator.registerSender(GATEWAY, SenderRole.GATEWAY, 0));
         InstantSource clock = () -> Instant.ofEpochSecond(nowS);
         finance = host(new FinanceProvider(clock, this::callGrid), FINANCE).watchingGaps(clock);

@@ -39,6 +39,7 @@ public record EntryListing(List<DealEntry> entries) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("ENTRY", "TIME", "TYPE", "FROM", "TO", "AMOUNT", "PERIOD"));
         for (DealEntry entry : entries) {
+            String number = entry.entryId() == 0 ? "-" : Long.toString(entry.entryId());
             String period = entry.toS()
                     .map(toS -> time(entry.fromS().orElseThrow()) + " to " + time(toS))
                     .orElse("-");
@@ -48,7 +49,7 @@ public record EntryListing(List<DealEntry> entries) {
                         .map(word -> " (" + word + ")")
                         .orElse("");
                 rows.add(List.of(
-                        Long.toString(entry.entryId()),
+                        entry.lost().map(outcome -> "lost, " + outcome).orElse(number),
                         time(entry.timeS()),
                         entry.type() + purpose,
                         place(leg.source()),

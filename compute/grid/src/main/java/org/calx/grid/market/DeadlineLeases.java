@@ -67,7 +67,6 @@ record DeadlineLeases(
         return job.leaseId == lease.id
                 && (lease.preemptedS > 0 || clock.nowS() >= lease.endS)
                 && (lease.pendingEndS > 0
-                        || lease.preemptedS == 0 && leases.extensions.repeatLost(lease)
                         || !new DeadlineLeases(
                                         transactions, clock, clusters, leaseTable, workloads.states(), leases, job)
                                 .leave(lease));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.lost.LostLeases;
+import org.calx.grid.internal.lost.LostUsage;
 import org.calx.grid.internal.matching.OwnHours;
 import org.calx.grid.internal.state.Draw;
 import org.calx.grid.money.UserBudgets;
@@ -20,8 +20,7 @@ import org.calx.grid.state.Placement;
  * Lets each running workload draw on its account's idle hours on its nodes. Its own lease stays its place throughout, so neither
  * processes nor files notice who pays. Only this class changes the draws of a stored lease.
  */
-record Draws(
-        Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, LostLeases lostLeases, UserBudgets budgets) {
+record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, UserBudgets budgets) {
     /** How often the hours of colleagues are counted against a user's budget. */
     private static final long COUNT_EVERY_S = 600;
 
@@ -81,7 +80,7 @@ record Draws(
             long fromS = lease.drawnUntilS(lostS);
             fallbacks.buy(lease, fromS);
             if (lease.endS > fromS) {
-                lostLeases.noteFallback(lease, fromS);
+                grid.runtime.recovery().note(grid.sql(), LostUsage.FALLBACK_NOTE, lease.id, fromS);
             }
         }
         if (lease.pendingMicros == 0) {
@@ -115,10 +114,7 @@ record Draws(
         placement.draws = draws;
         draws.stream()
                 .filter(draw -> old.draws.stream().noneMatch(known -> known.leaseId() == draw.leaseId()))
-                .forEach(draw -> {
-                    grid.note(lease, draw.describe(lease.model));
-                    lostLeases.noteDraw(lease, draw.fromS());
-                });
+                .forEach(draw -> grid.note(lease, draw.describe(lease.model)));
         leases.settlement.releaseSurplus(lease);
         long atS = fromS;
         while (atS < Long.MAX_VALUE && placement.boughtUnits(atS) <= old.boughtUnits(atS)) {

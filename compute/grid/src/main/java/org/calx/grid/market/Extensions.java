@@ -14,7 +14,6 @@ import org.calx.grid.internal.matching.Tenancy;
 import org.calx.grid.internal.matching.Want;
 import org.calx.grid.internal.money.DealRates;
 import org.calx.grid.internal.money.LeaseMoney;
-import org.calx.grid.internal.state.LeaseUse;
 import org.calx.grid.internal.workloads.Accidents;
 import org.calx.grid.money.Bills;
 import org.calx.grid.money.Escrow;
@@ -151,51 +150,6 @@ record Extensions(
         return isRenewal || lease.tier == Tier.SPOT
                 ? placement.fitsUntilS(lease.endS, endS, lease.tier != Tier.SPOT) == endS
                 : new Tenancy(grid.contracts, placement.node, grid.nowS()).canExtend(placement, endS);
-    }
-
-    /**
-     * Holds the rent of the past extensions that the store has lost, at their logged prices, so that their usage is billed.
-     *
-     * @return whether the lease must wait for the exchange's answer
-     */
-    boolean repeatLost(Lease lease) {
-        LeaseUse use = lease.use;
-        long fromS = lease.endS;
-        if (use.lostEndS > fromS && (lease.pendingEndS > 0 || lease.pendingMicros > 0)) {
-            return true;
-        }
-        if (use.lostEndS > fromS) {
-            updateTax(lease, use.lostEndS);
-        }
-        if (use.lostEndS <= fromS || !canRepeat(lease)) {
-            use.lostEndS = 0;
-            return false;
-        }
-        use.lostPricesMicros
-                .headMap(use.lostEndS)
-                .forEach((atS, micros) -> lease.pricesMicros.put(Math.max(atS, fromS), micros));
-        use.lostPricesMicros.clear();
-        if (lease.origin != Lease.Origin.JOB) {
-            rules.noteCurve(lease, fromS, use.lostEndS);
-        }
-        grid.changed(lease).requestExtension(lease.current(fromS), use.lostEndS);
-        grid.actor.set(lease.accountId, lease.userId);
-        hold(lease, lease.valueMicros(fromS, use.lostEndS) + lease.heldTaxMicros(fromS, use.lostEndS));
-        return true;
-    }
-
-    private boolean canRepeat(Lease lease) {
-        LeaseUse use = lease.use;
-        return !use.lostPricesMicros.isEmpty()
-                && !lease.current(lease.endS).isEmpty()
-                && lease.successor().isEmpty()
-                && matcher.canGuarantee(
-                        lease.seller,
-                        lease.tier,
-                        Amounts.valueMicros(
-                                lease.withHeldTaxMicros(Collections.max(use.lostPricesMicros.values())),
-                                lease.units,
-                                use.lostEndS - lease.endS));
     }
 
     /** Asks the exchange to hold the rent of a lease's new hours, and commits the seller's bond to them. */

@@ -269,7 +269,6 @@ public record JobRentals(Grid grid, Matcher matcher, Leases leases) {
                         placement.costMicros = Math.min(lease.priceMicros(), matcher.pricing.costMicros(match, lease));
                         grid.book(lease, placement);
                     }
-                    leases.lostLeases.noteMove(lease);
                     grid.workloads.restart(job, "starts again after a preemption");
                 });
     }

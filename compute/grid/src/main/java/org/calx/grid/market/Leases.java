@@ -16,7 +16,6 @@ import org.calx.grid.api.internal.Quoted;
 import org.calx.grid.internal.contracts.ContractRules;
 import org.calx.grid.internal.leases.Hours;
 import org.calx.grid.internal.leases.Rentals;
-import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.matching.BuyerRate;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.money.DealRates;
@@ -56,7 +55,6 @@ public final class Leases implements Hours {
     final JobMatcher jobMatcher;
     final ContractRules contractRules;
     private final Rentals rentals;
-    final LostLeases lostLeases;
     private final UserBudgets userBudgets;
     private Consumer<Lease> releaseListener = _ -> {};
 
@@ -79,7 +77,6 @@ public final class Leases implements Hours {
         jobMatcher = new JobMatcher(
                 grid, matcher, new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates));
         rentals = new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases);
-        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
     }
 
     /** Books the best match and asks the exchange to hold its total. A repeated request returns the first lease. */
@@ -231,7 +228,6 @@ public final class Leases implements Hours {
         lease.onHoldAnswered(reason);
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
-            lostLeases.noteRent(lease, hold.micros());
             lease.use.unpaidS = 0;
         } else {
             lease.use.failedPurchaseS = lease.use.unpaidS == 0 ? lease.use.failedPurchaseS : grid.nowS();

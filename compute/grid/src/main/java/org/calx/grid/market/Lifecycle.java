@@ -69,7 +69,7 @@ public final class Lifecycle {
         diskGrace = DiskParts.grace(grid);
         successions = new Successions(grid, leases);
         fallbacks = new Fallbacks(grid, grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
-        draws = new Draws(grid, leases, repairs, fallbacks, leases.lostLeases, new UserBudgets(grid));
+        draws = new Draws(grid, leases, repairs, fallbacks, new UserBudgets(grid));
         // An outage before the next review would leave workloads on released hours, which nobody pays for.
         leases.onRelease(draws::review);
         jobRentals = new JobRentals(grid, leases.matcher, leases);
@@ -199,9 +199,6 @@ public final class Lifecycle {
     private boolean expire(Lease lease) {
         if (lease.origin == Lease.Origin.DISK && lease.pendingEndS > 0) {
             // Its end has passed during an outage, and the exchange has yet to answer its extension.
-            return false;
-        }
-        if (leases.extensions.repeatLost(lease)) {
             return false;
         }
         if (lease.isResumable(grid.nowS())) {

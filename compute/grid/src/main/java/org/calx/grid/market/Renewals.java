@@ -152,7 +152,6 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                         && !lease.jobs.isEmpty()
                         && lease.use.unpaidS == 0
                         && !lease.use.isInterrupted
-                        && lease.use.lostEndS <= lease.endS
                         && !lease.isResumable(nowS)
                         // A try at its end comes too late, and would hide that it ends for want of its node.
                         && (nowS < lease.endS || !lease.renewal.wasNodeDown)
@@ -295,8 +294,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         if (reason == RejectReason.NONE) {
             grid.changed(lease).renewal.problem = null;
             lease.renewal.retryS = 0;
-        } else if (lease.use.lostEndS <= lease.endS) {
-            // A workload may afford its next hour although it cannot hold all the lost ones again.
+        } else {
             leases.renewals.warn(lease, reason.text());
         }
     }

@@ -13,7 +13,6 @@ import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.ActivityKind;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.Reconnects;
 import org.calx.grid.internal.matching.Match;
 import org.calx.grid.internal.matching.OwnHours;
@@ -37,14 +36,12 @@ public final class Repairs {
     private final Grid grid;
     private final Matcher matcher;
     private final Reconnects reconnects;
-    private final LostLeases lostLeases;
 
     /** Repairs the leases of this grid. */
     public Repairs(Grid grid, Matcher matcher) {
         this.grid = grid;
         this.matcher = matcher;
         reconnects = new Reconnects(grid.clock, grid.runtime);
-        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
     }
 
     /** Replaces a live lease's failed nodes from its cluster, or else buys it in. @return whether all its nodes now work */
@@ -211,7 +208,6 @@ public final class Repairs {
     private void move(Lease lease, List<Placement> from, List<Placement> to) {
         lease.move(from, to, grid.nowS());
         to.forEach(placement -> grid.book(lease, placement));
-        lostLeases.noteMove(lease);
         for (Job job : lease.jobs) {
             if (lease.state == LeaseState.RUNNING) {
                 grid.workloads.restart(job, "starts again on a replacement");

@@ -103,7 +103,6 @@ record Requeues(
                 && !lease.jobs.isEmpty()
                 && nowS < lease.endS
                 && lease.pendingMicros == 0
-                && lease.use.lostEndS <= lease.endS
                 && lease.tier != Tier.GUARANTEED
                 && lease.committedToS <= nowS
                 && !lease.hasDrawsAfter(nowS);

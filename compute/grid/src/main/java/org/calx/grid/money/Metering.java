@@ -15,7 +15,6 @@ import org.calx.grid.api.Billing.ReportPage;
 import org.calx.grid.api.Billing.SignedReport;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
-import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.lost.LostUsage;
 import org.calx.grid.internal.money.OutageHours;
 import org.calx.grid.internal.state.Draw;
@@ -45,13 +44,13 @@ public final class Metering {
 
     private final Grid grid;
     private final Settlement settlement;
-    private final LostLeases lostLeases;
+    private final LostUsage lostUsage;
 
     /** Meters the leases of this grid. */
     public Metering(Grid grid, Settlement settlement) {
         this.grid = grid;
         this.settlement = settlement;
-        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
+        lostUsage = new LostUsage(grid, grid.clock, grid.runtime, grid.supply, grid.leases);
     }
 
     /** Applies a report, and keeps it as evidence. @throws ApiException if the signature is not the cluster's */
@@ -92,12 +91,7 @@ public final class Metering {
         }
         report.intervals().forEach(interval -> places.get(interval.leaseId())
                 .forEach(lease -> countDraws(cluster, lease, interval)));
-        report.intervals().stream()
-                .filter(interval -> !places.get(interval.leaseId()).isEmpty())
-                .forEach(interval -> lostUsage(cluster).listUnbilled(places.get(interval.leaseId()), interval));
-        places.keySet().stream()
-                .filter(id -> places.get(id).isEmpty())
-                .forEach(id -> lostLeases.onUsage(cluster, id, report));
+        report.intervals().forEach(interval -> lostUsage.onUsage(cluster, places.get(interval.leaseId()), interval));
         Map<Long, Long> firstS =
                 report.intervals().stream().collect(Collectors.toMap(Interval::leaseId, Interval::fromS, Math::min));
         places.forEach((id, leases) ->
@@ -112,10 +106,6 @@ public final class Metering {
         return new Outcome(report.intervals().size() - rejected.size(), rejected);
     }
 
-    private LostUsage lostUsage(Cluster cluster) {
-        return new LostUsage(grid, grid.clock, grid.runtime, cluster, lostLeases);
-    }
-
     /** Returns why the interval has no effect, if it has none. If only a part of it is left out, adds why to {@code dropped}. */
     private Optional<String> apply(Cluster cluster, Lease lease, Interval interval, List<String> dropped) {
         if (interval.toS() > grid.nowS() + SKEW_S) {
@@ -125,10 +115,7 @@ public final class Metering {
         for (Placement placement : lease.placements) {
             long fromS = Math.max(interval.fromS(), placement.fromS);
             long toS = Math.min(interval.toS(), placement.toS);
-            if (placement.clusterId == cluster.id
-                    && fromS < toS
-                    && (placement.nodeName.equals(interval.node())
-                            || lostUsage(cluster).countsFor(lease, placement, interval))) {
+            if (placement.clusterId == cluster.id && fromS < toS && placement.nodeName.equals(interval.node())) {
                 if (placement.usage.steps.size() > MAX_STEPS) {
                     return Optional.of("the node's usage has changed more than " + MAX_STEPS + " times");
                 }
@@ -176,7 +163,7 @@ public final class Metering {
         long atS = Math.max(fromS, Math.max(booking.fromS, booking.completeS));
         while (atS < toS) {
             long untilS = Math.min(toS, Objects.requireNonNullElse(booking.usage.steps.higherKey(atS), toS));
-            if (booking.usage.sum(atS, untilS) == 0 && !lostUsage(cluster).isBeforeRecovery(atS)) {
+            if (booking.usage.sum(atS, untilS) == 0 && !lostUsage.isBeforeRecovery(atS)) {
                 int units = (int) (lentUnitS(lender, booking, atS, untilS) / (untilS - atS));
                 record(grid.changed(lender), booking, atS, untilS, Math.min(units, booking.units));
             }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
-import org.calx.grid.internal.lost.LostLeases;
 import org.calx.grid.internal.money.BillItem;
 import org.calx.grid.internal.money.Flow;
 import org.calx.grid.internal.money.GridEntryType;
@@ -46,7 +45,6 @@ public final class Settlement {
     private final DiskRent diskRent;
     private final ContractDamages contractDamages;
     private final ExcusedHours excusedHours;
-    private final LostLeases lostLeases;
 
     /** Settles the leases of this grid. */
     public Settlement(Grid grid, Escrow escrow, Bills bills) {
@@ -58,7 +56,6 @@ public final class Settlement {
         diskRent = DiskParts.rent(grid);
         contractDamages = new ContractDamages(grid, escrow, bills);
         excusedHours = new ExcusedHours(grid, grid.clock, grid.runtime);
-        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
     }
 
     /** Does what is due for a lease that runs or has ended. @return when to call again, unless the lease changes before */
@@ -248,7 +245,6 @@ public final class Settlement {
     /** Pays the fee for releasing time early, to the account that sold it. */
     public void payFee(Lease lease, long micros, long fromS, long toS) {
         money.openFee(lease, micros);
-        lostLeases.noteFee(lease, micros);
         postFee(lease, Map.of(new Shares.Route(Shares.BUYER, lease.seller), micros), fromS, toS);
     }
 

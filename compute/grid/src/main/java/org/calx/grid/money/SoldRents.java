@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.calx.grid.internal.lost.LostRentSales;
 import org.calx.grid.internal.state.FirmContract;
 import org.calx.grid.internal.state.SoldRent;
 import org.calx.grid.state.Account;
@@ -131,7 +130,7 @@ record SoldRents(Grid grid, Bills bills) {
             if (restMicros > 0 && boundUnits > 0) {
                 long boundMicros = Math.multiplyExact(restMicros, boundUnits)
                         / own.stream().mapToLong(placement -> placement.units).sum();
-                restMicros -= take(seller, payee, rent, earnedMicros(rent), boundMicros, lease.id, pay);
+                restMicros -= take(seller, payee, rent, earnedMicros(rent), boundMicros, pay);
             }
         }
         return restMicros;
@@ -143,30 +142,18 @@ record SoldRents(Grid grid, Bills bills) {
         long restMicros = micros;
         for (SoldRent rent : seller.soldRents.values()) {
             if (rent.leaseId == leaseId) {
-                restMicros -= take(seller, sellerId, rent, rent.faceMicros, restMicros, 0, pay);
+                restMicros -= take(seller, sellerId, rent, rent.faceMicros, restMicros, pay);
             }
         }
         return restMicros;
     }
 
     private long take(
-            Account seller,
-            int payee,
-            SoldRent rent,
-            long dueMicros,
-            long maxMicros,
-            long usedLeaseId,
-            ObjLongConsumer<Integer> pay) {
+            Account seller, int payee, SoldRent rent, long dueMicros, long maxMicros, ObjLongConsumer<Integer> pay) {
         long micros = Math.max(0, Math.min(maxMicros, dueMicros - rent.paidMicros - rent.leftMicros));
         if (micros > 0) {
             grid.changed(seller);
             rent.paidMicros += micros;
-            seller.soldRents.forEach((saleId, sold) -> {
-                if (sold == rent) {
-                    new LostRentSales(grid, grid.runtime, grid.accounts)
-                            .note(seller.accountId, saleId, rent.investorId, micros, payee, usedLeaseId);
-                }
-            });
             pay.accept(rent.investorId, micros);
         }
         return micros;

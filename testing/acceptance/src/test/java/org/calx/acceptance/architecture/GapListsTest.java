@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Every counter and every stored deadline has a stated fate in a gap. {@code docs/operating/gaps.md} lists them for operators. */
+/** Every counter and every stored deadline has a stated fate in a gap. {@code docs/rulebook/outages.md} lists them for operators. */
 class GapListsTest {
     private static final Path ROOT = Path.of("../..");
     private static final List<String> FOLDERS =

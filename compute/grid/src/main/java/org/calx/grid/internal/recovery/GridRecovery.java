@@ -5,14 +5,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.instance.Instances;
-import org.calx.grid.internal.lost.LostLease;
-import org.calx.grid.internal.lost.LostLeases;
-import org.calx.grid.internal.lost.LostRentSales;
+import org.calx.grid.internal.lost.LostUsage;
 import org.calx.grid.internal.money.DealHolds;
 import org.calx.grid.internal.money.GridDeals;
 import org.calx.grid.internal.money.GridEntryType;
@@ -33,7 +30,6 @@ import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.EntryNote;
 import org.calx.service.internal.recovery.LostMove;
-import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItem;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
@@ -67,10 +63,7 @@ public final class GridRecovery implements DealHooks {
     private final Instances instances;
     private final FileStore files;
     private final UnclaimedDesk unclaimedDesk;
-    private final LostLeases lostLeases;
     private final Volumes volumes;
-    private final LostRentSales lostRentSales;
-    private final LostRent lostRent;
     private boolean areVolumesCompared;
 
     public GridRecovery(
@@ -86,11 +79,7 @@ public final class GridRecovery implements DealHooks {
         this.instances = instances;
         this.files = files;
         this.unclaimedDesk = unclaimedDesk;
-        lostLeases = new LostLeases(grid, grid.clock, grid.runtime, grid.policy, grid.supply, grid.leases);
         volumes = new Volumes(grid, files);
-        lostRentSales = new LostRentSales(grid, grid.runtime, grid.accounts);
-        lostRent =
-                new LostRent(grid, grid.clock, grid.clusters, grid.tenancies, grid.cardCredit, settlement, lostLeases);
     }
 
     /** Registers the kinds of open items, their remedies and their methods. */
@@ -105,7 +94,7 @@ public final class GridRecovery implements DealHooks {
             return null;
         }));
         unclaimedDesk.declare(recovery);
-        lostLeases.declare();
+        new LostUsage(grid, grid.clock, grid.runtime, grid.supply, grid.leases).declare();
         recovery.compareBy(sql -> Losses.last(sql).ifPresent(loss -> {
             compareDisks(
                     sql,
@@ -229,39 +218,26 @@ public final class GridRecovery implements DealHooks {
                         || key.equals(GridDeals.of(deal).toString()));
     }
 
-    @Override
-    public UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
-        return lostRentSales.redirection(notes);
-    }
-
-    @Override
-    public Optional<String> awaited(Transaction sql, String key) {
-        return lostLease(sql, key)
-                .filter(lostLeases::awaitsUsage)
-                .map(lost -> "the usage report of cluster " + lost.clusterId);
-    }
-
-    /** Empty also for a bare number under which the same buyer has a bid or a contract. */
-    private Optional<LostLease> lostLease(Transaction sql, String key) {
-        return lostLeases
-                .find(DealHooks.number(key))
-                .filter(lost -> grid.leases.find(lost.id).isEmpty()
-                        && name(sql, key, List.of(lost.terms.buyer())).equals("lease " + lost.id));
-    }
-
     /** Metering repeats the rent. A lease that was released must not be charged on. */
     @Override
-    public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
-        openDeals(key)
+    public List<CashCommand> book(Transaction sql, String key, List<LostMove> moves) {
+        Optional<Lease> released = openDeals(key)
                 .filter(Lease.class::isInstance)
                 .map(Lease.class::cast)
                 .findFirst()
                 .filter(lease -> lease.isLive() && lease.jobs.isEmpty() && lease.origin == Lease.Origin.RENT)
                 .filter(lease -> key.equals(DealHooks.ofReference(lease.id))
                         ? lacksComingRent(lease, moves)
-                        : wasReleased(lease, moves))
-                .ifPresent(lease -> leases.end(lease, "it was released before the venue lost data"));
-        return lostLease(sql, key).map(lost -> lostRent.book(lost, moves)).orElse(List.of());
+                        : wasReleased(lease, moves));
+        released.ifPresent(lease -> leases.end(lease, "it was released before the venue lost data"));
+        // Its fee stands, as if the buyer had paid it out of the returned rent.
+        return moves.stream()
+                .filter(move ->
+                        released.isPresent() && GridEntryType.RELEASE_FEE.word().equals(move.type()))
+                .map(LostMove::cash)
+                .filter(cash -> !cash.isHold())
+                .flatMap(fee -> Stream.of(fee.held(), fee))
+                .toList();
     }
 
     /** Returns whether lost entries have given up all of a lease's coming hours. */

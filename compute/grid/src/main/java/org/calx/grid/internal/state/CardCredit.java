@@ -227,17 +227,6 @@ public final class CardCredit {
         return OptionalInt.of(cardAccountId);
     }
 
-    /** Whether this is the venue's account that pays for card credit. */
-    public boolean isCardAccount(int accountId) {
-        return accountId == cardAccountId;
-    }
-
-    /** Takes rent from its buyer's credit that the card account holds already, after the store has lost that. It may leave a debt. */
-    public void adoptHold(Lease lease, long micros) {
-        book(lease.accountId, LineKind.HELD, -micros, micros, lease.id, null);
-        onHold(lease, cardAccountId, micros, true);
-    }
-
     /** Takes the exchange's answer to a hold of card money. */
     public void onHold(Lease lease, int payerId, long micros, boolean isAccepted) {
         if (!isAccepted) {

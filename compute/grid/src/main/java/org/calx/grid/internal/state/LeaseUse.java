@@ -1,8 +1,6 @@
 package org.calx.grid.internal.state;
 
 import java.time.Duration;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.state.Amounts;
@@ -67,12 +65,6 @@ public final class LeaseUse {
 
     /** The last real time at which this process saw a login on it. */
     public transient long loginS;
-
-    /** Until when the log shows it as extended, after a loss of data. Not stored: hours that stay unbilled become an open item. */
-    public transient long lostEndS;
-
-    /** The prices of those extensions by their start, until their rent is requested again. */
-    public final transient NavigableMap<Long, Long> lostPricesMicros = new TreeMap<>();
 
     /** Gives a numbered job its lease. A lease that was rented for a job is named after it. */
     public static void assign(Lease lease, Job job) {

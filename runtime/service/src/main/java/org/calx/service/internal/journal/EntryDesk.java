@@ -38,7 +38,8 @@ record EntryDesk(Recovery recovery, Deals deals) {
                     Optional.empty(),
                     0,
                     "USD",
-                    List.of(EXAMPLE_LEG))),
+                    List.of(EXAMPLE_LEG),
+                    Optional.empty())),
             Optional.empty());
 
     /** What the legs that a party sees as one have in common. */
@@ -86,7 +87,8 @@ record EntryDesk(Recovery recovery, Deals deals) {
                 .before(deal, accountId, proxyId, query.beforeId().orElse(Long.MAX_VALUE), query.count() + 1);
         return page(
                 found,
-                query.count(),
+                new LostEntries(sql, deal),
+                query,
                 leg -> new Route(
                         Optional.of(leg.purpose()).filter(_ -> deals.showsPurposes()),
                         ownSide.apply(leg.from()),
@@ -100,21 +102,28 @@ record EntryDesk(Recovery recovery, Deals deals) {
                 new JournalStore(sql).before(deal, query.beforeId().orElse(Long.MAX_VALUE), query.count() + 1);
         return page(
                 found,
-                query.count(),
+                new LostEntries(sql, deal),
+                query,
                 leg -> new Route(
                         Optional.of(leg.purpose()),
                         Optional.of(view(leg.from(), leg.from().accountId())),
                         Optional.of(view(leg.to(), leg.to().accountId()))));
     }
 
-    private static EntryPage page(List<PostedEntry> found, int count, Function<Leg, Route> routes) {
-        List<DealEntry> entries =
-                found.stream().limit(count).map(posted -> view(posted, routes)).toList();
+    private static EntryPage page(
+            List<PostedEntry> found, LostEntries lost, EntryQuery query, Function<Leg, Route> routes) {
+        List<DealEntry> entries = new ArrayList<>();
+        if (query.beforeId().isEmpty()) {
+            lost.all().forEach(each -> entries.add(view(each.posted(), each.outcome(), routes)));
+            entries.removeIf(entry -> entry.legs().isEmpty());
+        }
+        int count = query.count();
+        found.stream().limit(count).forEach(posted -> entries.add(view(posted, Optional.empty(), routes)));
         return new EntryPage(
                 entries, found.size() > count ? Optional.of(entries.getLast().entryId()) : Optional.empty());
     }
 
-    private static DealEntry view(PostedEntry posted, Function<Leg, Route> routes) {
+    private static DealEntry view(PostedEntry posted, Optional<String> lost, Function<Leg, Route> routes) {
         Entry entry = posted.entry();
         Map<Route, Long> sumsMicros = new LinkedHashMap<>();
         entry.legs().forEach(leg -> sumsMicros.merge(routes.apply(leg), leg.micros(), Long::sum));
@@ -133,7 +142,8 @@ record EntryDesk(Recovery recovery, Deals deals) {
                 period.map(Period::toS),
                 entry.period().quantity(),
                 entry.currency().name(),
-                legs);
+                legs,
+                lost);
     }
 
     private static EntryPocket view(Pocket pocket, int ownerId) {

@@ -37,14 +37,16 @@ public final class JournalApi {
 
     /** A page of a deal's entries. */
     public record EntryPage(
-            @Field("The entries, newest first.") List<DealEntry> entries,
+            @Field("The entries, newest first. The first page begins with all lost entries and corrections.")
+            List<DealEntry> entries,
 
             @Field("The `before_id` of the next page; absent on the last.")
             Optional<Long> nextBeforeId) {}
 
     /** One event in the money of a deal. */
     public record DealEntry(
-            @Field("Its number in this service.") long entryId,
+            @Field("Its number in this service; 0 for a lost entry or a correction.")
+            long entryId,
 
             @Field(value = "When it was posted.", unit = "s")
             long timeS,
@@ -62,7 +64,10 @@ public final class JournalApi {
             long quantity,
 
             @Field("The currency of all legs.") String currency,
-            @Field("The amounts that it moves.") List<EntryLeg> legs) {}
+            @Field("The amounts that it moves.") List<EntryLeg> legs,
+
+            @Field("Only if the venue has lost it: `open`, `booked`, `reversed` or `dismissed`.")
+            Optional<String> lost) {}
 
     /** An amount that moves between two pockets. */
     public record EntryLeg(

@@ -66,6 +66,7 @@ public final class SelfAudit implements Auditor {
     public static void declare(ServiceRuntime runtime, ServiceApi api, Deals deals) {
         SelfAudit audit = new SelfAudit(runtime, deals);
         audit.recovery.useAuditor(audit);
+        audit.recovery.offerTransfers(api);
         Environment.transport(Observer.class).ifPresent(observer -> observer.onDeclared(runtime));
         audit.recovery.compareBy(audit::recheckItems);
         audit.recovery.onDecision(Recovery.AUDIT, audit::decideDeal);

@@ -89,7 +89,7 @@ public record CashCommand(int accountId, int toAccountId, Currency currency, lon
     }
 
     /** The hold from which it pays, or to which it adds. */
-    CashCommand held() {
+    public CashCommand held() {
         return new CashCommand(accountId, HELD, currency, micros, reference);
     }
 

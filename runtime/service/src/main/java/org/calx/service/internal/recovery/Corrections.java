@@ -27,6 +27,9 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     /** Long enough for a round of every service's timed work. */
     private static final long GRACE_NS = TimeUnit.MINUTES.toNanos(2);
 
+    /** Less than a cent is the rounding of a payment that was repeated in other parts. */
+    private static final long MIN_OVERPAID_MICROS = Currency.MICROS / 100;
+
     private static final String PURPOSE = "REVERSAL";
 
     /** A correction, as its tag has it. */
@@ -56,76 +59,47 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     /** Takes the next step of each decided item. The outbox must be drained, so that no set-off is half done. */
     void advance() {
         List<OpenItem> open = new OpenItems(sql).open(Recovery.PAYMENTS);
-        BookingOrder order = new BookingOrder(open, key -> hooks.sharedAsset(sql, key));
+
         List<OpenItem> due = open.stream()
                 .filter(item -> item.state != ItemState.OPEN && item.retryNs <= host.logNs())
-                .filter(item -> !waits(item, order))
                 .toList();
         List<OpenItem> unbooked = due.stream()
                 .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
                 .toList();
         if (!unbooked.isEmpty()) {
-            unbooked.forEach(item -> book(item, order));
-            bookFollowers(open, order);
+            unbooked.forEach(this::book);
             return;
         }
         due.stream()
-                .filter(item -> item.state == ItemState.BOOKING && !mayRepeat(item))
+                .filter(item -> item.state == ItemState.BOOKING && !mayRepeat(item) && !isOverpaid(item))
                 .forEach(item -> balances(item).letUnrepeatedPaymentsStand());
         due.forEach(item -> net(item, open));
         due.forEach(this::settle);
-    }
-
-    /** Books what has waited only for the payments that were booked just now. */
-    private void bookFollowers(List<OpenItem> open, BookingOrder order) {
-        List<OpenItem> ready;
-        do {
-            ready = open.stream()
-                    .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
-                    .filter(item -> unlogged(item).isEmpty() && !waits(item, order))
-                    .toList();
-            ready.forEach(item -> book(item, order));
-        } while (!ready.isEmpty());
-    }
-
-    /** Cash that the log lacks moves first, so that nobody spends it during the wait. */
-    private boolean waits(OpenItem item, BookingOrder order) {
-        if (item.state != ItemState.BOOKING
-                || item.moves.isEmpty()
-                || unlogged(item).isPresent()) {
-            return false;
-        }
-        Optional<String> note = hooks.awaited(sql, item.key())
-                .or(() -> order.earlier(item, item.moves.getFirst()).map(other -> "item " + other.id))
-                .map(what -> "it waits for " + what);
-        if (note.isPresent() && !note.get().equals(item.note)) {
-            item.note = note.get();
-            new OpenItems(sql).save(item);
-        }
-        return note.isPresent();
     }
 
     private boolean mayRepeat(OpenItem item) {
         return "account".equals(DealHooks.kind(item.key())) || hooks.isOpen(sql, item.key());
     }
 
+    /** Returns whether a customer has received more than the store's deal has paid. Only an operator can let that stand. */
+    private boolean isOverpaid(OpenItem item) {
+        return item.wasDealOpen
+                && balances(item).all().stream()
+                        .anyMatch(paid -> paid.toAccountId() > 0 && paid.micros() >= MIN_OVERPAID_MICROS);
+    }
+
     /** First the log gets what it lacks, and then the store. */
-    private void book(OpenItem item, BookingOrder order) {
+    private void book(OpenItem item) {
         Optional<LostMove> unlogged = unlogged(item);
         if (unlogged.isPresent()) {
             send(item, unlogged.get(), true);
             return;
         }
-        List<LostMove> moves = item.moves.stream()
-                .takeWhile(move -> order.earlier(item, move).isEmpty())
-                .toList();
-        item.moves.subList(0, moves.size()).clear();
+        List<LostMove> moves = item.takeMoves();
+        item.wasDealOpen = hooks.isOpen(sql, item.key());
         item.graceNs = host.logNs() + GRACE_NS;
         new OpenItems(sql).save(item);
-        hooks.book(sql, item.key(), moves).forEach(own -> {
-            balances(item).add(own.cash().withMicros(-own.cash().micros()));
-            new OtherPayees(sql, item).onCounted(own.cash());
-        });
+        hooks.book(sql, item.key(), moves).forEach(own -> balances(item).add(own.withMicros(-own.micros())));
         host.releaseWaiting(sql);
     }
 
@@ -204,7 +178,9 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
             host.releaseWaiting(sql);
             return;
         }
-        String note = "the deal runs again, and the service has yet to repeat "
+        String note = (mayRepeat(item)
+                        ? "the deal runs again, and the service has yet to repeat "
+                        : "the deal has ended, so reverse or dismiss what it has not repeated: ")
                 + left.stream()
                         .filter(row -> !row.isHold())
                         .map(CashCommand::describe)
@@ -228,12 +204,12 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     private void send(OpenItem item, LostMove move, boolean repeats) {
         Sent sent = new Sent(move.cash(), repeats);
         if (hooks.notesPayments() || hooks.sharesReferences()) {
-            String key = OtherPayees.loggedKey(item);
+            String key = item.key();
             EntryNote.Run run = hooks.notesPayments()
                     ? EntryNote.Run.ofPayment(sent.cash.reference(), key, move.units(), move.purpose())
                     : EntryNote.Run.ofDeal(sent.cash.reference(), sent.cash.accountId(), key);
             move.entry()
-                    .orElse(new EntryNote(key, "recovery", 0, 0))
+                    .orElse(EntryNote.ofCorrection(key))
                     .texts(List.of(run))
                     .forEach(text -> Recovery.note(host, sql, EntryNote.KIND, text));
         }
@@ -249,6 +225,9 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
         item.step = null;
         if (reason == RejectReason.NONE) {
             balances(item).add(cash);
+            if (!sent.repeats || unlogged(item).orElseThrow().witness() == Witness.STORE) {
+                item.pastMoves.add(LostMove.correction(item.key(), cash, Witness.LOG, host.logNs()));
+            }
             host.link(
                     sql,
                     events,

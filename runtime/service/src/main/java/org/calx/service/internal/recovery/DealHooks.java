@@ -2,7 +2,6 @@ package org.calx.service.internal.recovery;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.calx.model.Currency;
 import org.calx.service.method.ApiError;
 import org.calx.service.method.ServiceErrors;
@@ -66,31 +65,13 @@ public interface DealHooks {
     /** Throws an {@code ApiException} while the service needs an item's payments in order not to repeat them. */
     default void checkDismissal(Transaction sql, OpenItem item) {}
 
-    /** Gives a lost payment the payee that it has now, if the store has also lost the deal that sent it to another. */
-    default UnaryOperator<CashCommand> redirection(List<LostNote> notes) {
-        return UnaryOperator.identity();
-    }
-
-    /**
-     * Names what a deal passes between accounts, if other deals move that too. The payments of all such deals are booked in the order of
-     * time, so {@link #book} may get them in several parts.
-     */
-    default Optional<String> sharedAsset(Transaction sql, String key) {
-        return Optional.empty();
-    }
-
-    /** What a decided booking must still wait for, such as a witness's report. The deal stays frozen meanwhile. */
-    default Optional<String> awaited(Transaction sql, String key) {
-        return Optional.empty();
-    }
-
     /**
      * Repeats the requests behind lost movements. The payments that this orders are set off against them, as are those that timed work
      * repeats later.
      *
      * @return the lost movements that the deal now counts as its own; other held cash goes back
      */
-    default List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
+    default List<CashCommand> book(Transaction sql, String key, List<LostMove> moves) {
         return List.of();
     }
 

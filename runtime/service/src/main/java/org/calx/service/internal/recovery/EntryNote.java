@@ -17,6 +17,9 @@ import java.util.stream.Stream;
  * @param toS the end of its period; 0 if it is not for time
  */
 public record EntryNote(String deal, String type, long fromS, long toS) {
+    /** The type of the entries by which an open item moves cash. */
+    public static final String CORRECTION = "recovery";
+
     static final String KIND = "entry";
 
     /** The kind that earlier releases logged for each payment, with its reference, purpose, units and deal. */
@@ -52,6 +55,10 @@ public record EntryNote(String deal, String type, long fromS, long toS) {
         private Run covering(long first, int references) {
             return new Run(first, references, accountId, deal, units, purpose);
         }
+    }
+
+    static EntryNote ofCorrection(String deal) {
+        return new EntryNote(deal, CORRECTION, 0, 0);
     }
 
     /** Returns the entry that a note names; empty for a note of another kind. */

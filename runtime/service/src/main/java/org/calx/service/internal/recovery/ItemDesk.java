@@ -17,7 +17,7 @@ import org.calx.service.store.Transaction;
 record ItemDesk(Recovery recovery) {
     private static final int MAX_IN_STATUS = 5;
 
-    private static final OpenItemView EXAMPLE = new OpenItemView(
+    static final OpenItemView EXAMPLE = new OpenItemView(
             2,
             Recovery.PAYMENTS,
             "loan 3",
@@ -94,10 +94,14 @@ record ItemDesk(Recovery recovery) {
                         + ". Finish them with calx venue recover");
     }
 
-    OpenItem decide(Transaction sql, String operator, DecideItem request) {
-        OpenItem item = OpenItems.TABLE
-                .find(sql, request.itemId())
+    static OpenItem require(Transaction sql, long itemId) {
+        return OpenItems.TABLE
+                .find(sql, itemId)
                 .orElseThrow(() -> ApiException.invalid("item_id", "names no item; calx venue recover lists them"));
+    }
+
+    OpenItem decide(Transaction sql, String operator, DecideItem request) {
+        OpenItem item = require(sql, request.itemId());
         boolean isRepeat = item.decision != null
                 && item.decision.decision() == request.decision()
                 && item.decision.accountId().equals(request.accountId());
@@ -121,9 +125,9 @@ record ItemDesk(Recovery recovery) {
 
     private OpenItem carryOut(Transaction sql, String operator, OpenItem item, DecideItem request, boolean isRepeat) {
         item.decision = request;
-        item.decidedBy =
-                operator + request.reason().map(reason -> ": " + reason).orElse("");
         if (!isRepeat) {
+            item.decidedBy =
+                    operator + request.reason().map(reason -> ": " + reason).orElse("");
             item.note = null;
             item.step = null;
         }
@@ -152,7 +156,7 @@ record ItemDesk(Recovery recovery) {
         } else if ((decision == ItemDecision.BOOK ? difference.book() : difference.reverse()) == null) {
             throw ApiException.invalid(
                     "decision", "is not possible for " + difference.deal() + ": " + difference.description());
-        } else if (!isRepeat && !item.isUnsettled()) {
+        } else if (!isRepeat && !item.isUnsettled() && !(item.wasDealOpen && decision == ItemDecision.REVERSE)) {
             throw ApiException.invalid(
                     "decision", "comes too late: " + difference.deal() + " is being booked, and can only be dismissed");
         }

@@ -42,6 +42,15 @@ public record LostMove(
         return LostNote.of(timeNs, NOTE, ApiJson.MAPPER.writeValueAsString(new Noted(witness, cash, events)));
     }
 
+    static LostMove correction(String deal, CashCommand cash, Witness witness, long timeNs) {
+        return new LostMove(cash, witness, timeNs, "", 0, Optional.of(EntryNote.ofCorrection(deal)));
+    }
+
+    /** Returns the type of its entry, or {@code recovered} if the log names none. */
+    public String type() {
+        return entry.map(EntryNote::type).orElse(PaymentItems.UNKNOWN_PURPOSE);
+    }
+
     LostMove with(CashCommand otherCash, Witness otherWitness) {
         return new LostMove(otherCash, otherWitness, timeNs, purpose, units, entry);
     }

@@ -1,6 +1,5 @@
 package org.calx.service.internal.recovery;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +24,11 @@ public final class OpenItem {
     /** The payments that the service has yet to book, oldest first. */
     public List<LostMove> moves = new ArrayList<>();
 
-    /** Those that the service may repeat to another payee. */
-    @JsonProperty
-    List<OtherPayees.Choice> payeeChoices = new ArrayList<>();
+    /** The lost payments that are decided, and the item's own corrections. */
+    public List<LostMove> pastMoves = new ArrayList<>();
+
+    /** Whether the store had the deal open when it was booked, so that the service should repeat its payments. */
+    public boolean wasDealOpen;
 
     /** The log time before which no correction is sent. */
     public long retryNs;
@@ -37,6 +38,14 @@ public final class OpenItem {
 
     /** Whether its deal is {@linkplain DealHooks#isShared shared}, and has lost no payment. */
     public boolean keepsRunning;
+
+    /** Removes and returns the payments that are yet to be booked. They stay listed with the deal's entries. */
+    List<LostMove> takeMoves() {
+        List<LostMove> taken = List.copyOf(moves);
+        pastMoves.addAll(taken);
+        moves.clear();
+        return taken;
+    }
 
     String key() {
         return difference.key();

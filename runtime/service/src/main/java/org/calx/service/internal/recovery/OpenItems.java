@@ -62,7 +62,14 @@ public record OpenItems(Transaction sql) {
         return TABLE.select(sql, "is_open = ? AND kind = ? ORDER BY id", true, kind);
     }
 
-    /** How many of them have a key that begins so. */
+    /** Returns all items with a deal's lost payments or corrections, also the closed ones. */
+    public List<OpenItem> paymentsOf(String deal, long number) {
+        return TABLE.select(sql, "kind = ? AND item_key LIKE ? ORDER BY id", Recovery.PAYMENTS, "% " + number).stream()
+                .filter(item -> item.difference.deal().equals(deal))
+                .toList();
+    }
+
+    /** How many open items of a kind have a key that begins so. */
     public long countOpen(String kind, String keyStart) {
         return TABLE.count(sql, "is_open = ? AND kind = ? AND item_key LIKE ?", true, kind, keyStart + "%");
     }
@@ -111,7 +118,7 @@ public record OpenItems(Transaction sql) {
     public void close(OpenItem item, String outcome) {
         item.note = outcome;
         item.step = null;
-        item.moves.clear();
+        item.takeMoves();
         move(item, ItemState.CLOSED);
     }
 

@@ -36,8 +36,7 @@ public final class PaymentGate {
     /** Returns what is left of a command after the part that has moved already; empty if it stays as it is. */
     public Optional<CashCommand> setOff(String tag, CashCommand cash) {
         List<String> keys = keys(tag, cash);
-        new OpenItems(sql).find(Recovery.PAYMENTS, keys.getFirst()).ifPresent(item -> new OtherPayees(sql, item)
-                .cover(cash));
+
         Optional<CashCommand> rest = keys.stream()
                 .filter(key -> !isFrozen(key))
                 .flatMap(key -> new DealBalances(sql, key).setOff(tag, cash).stream())

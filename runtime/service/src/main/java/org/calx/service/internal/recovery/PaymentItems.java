@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.service.internal.recovery.LostMove.Witness;
@@ -22,18 +21,15 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
     /** The kind of note that the exchange has rejected a payment for want of held cash. */
     static final String SHORT_HOLD = "short_hold";
 
-    private static final String UNKNOWN_PURPOSE = "recovered";
+    static final String UNKNOWN_PURPOSE = "recovered";
 
     /** Takes all lost notes, oldest first. */
     void report(Transaction sql, List<LostNote> notes) {
         Map<String, List<LostMove>> deals = new LinkedHashMap<>();
-        UnaryOperator<CashCommand> redirection = hooks.redirection(notes);
-        List<NamedMove> named = NamedMove.among(notes);
-        List<String> keys = new DealKeys(host, hooks, sql).ofMoves(named);
-        for (int index = 0; index < named.size(); index++) {
-            String key = keys.get(index);
-            deals.computeIfAbsent(key, _ -> new ArrayList<>()).add(count(sql, key, named.get(index), redirection));
-        }
+        new DealKeys(host, hooks, sql).group(notes).forEach((key, moves) -> {
+            moves.forEach(named -> count(sql, key, named.move(), named.events()));
+            deals.put(key, moves.stream().map(DealKeys.NamedMove::move).toList());
+        });
         for (LostNote note : notes) {
             switch (note.word(0)) {
                 case "earlier_sums" -> deals.putIfAbsent(DealBalances.ofAccount(note.id(1)), new ArrayList<>());
@@ -42,26 +38,6 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
             }
         }
         deals.forEach((key, moves) -> open(sql, key, moves));
-        for (int index = 0; index < named.size(); index++) {
-            addOtherPayee(sql, keys.get(index), named.get(index).noted(), redirection);
-        }
-    }
-
-    private void addOtherPayee(
-            Transaction sql, String key, LostMove.Noted noted, UnaryOperator<CashCommand> redirection) {
-        CashCommand sold = noted.cash();
-        CashCommand unsold = redirection.apply(sold);
-        if (sold.equals(unsold) || sold.isRelease() || unsold.isRelease() || noted.witness() == Witness.STORE) {
-            return;
-        }
-        OpenItems items = new OpenItems(sql);
-        items.find(Recovery.PAYMENTS, key).ifPresent(item -> {
-            item.payeeChoices.add(
-                    noted.witness() == Witness.LOG
-                            ? new OtherPayees.Choice(sold, unsold.toAccountId())
-                            : new OtherPayees.Choice(unsold, sold.toAccountId()));
-            items.save(item);
-        });
     }
 
     /** Such a deal may have spent the cash of its payer's other deals, and only its item can hold that again. */
@@ -70,24 +46,15 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                 .filter(key -> new OpenItems(sql).find(Recovery.PAYMENTS, key).isEmpty());
     }
 
-    /** Counts a lost movement in its deal's balances, and returns it as its item keeps it. */
-    private LostMove count(Transaction sql, String key, NamedMove named, UnaryOperator<CashCommand> redirection) {
-        LostMove.Noted noted = named.noted();
-        CashCommand cash = noted.witness() == Witness.ARCHIVE ? redirection.apply(noted.cash()) : noted.cash();
-        LostMove move = new LostMove(
-                cash,
-                noted.witness(),
-                named.timeNs(),
-                named.run().map(EntryNote.Run::purpose).orElse(""),
-                named.run().map(EntryNote.Run::units).orElse(0L),
-                named.entry());
+    /** Counts a lost movement in its deal's balances. */
+    private void count(Transaction sql, String key, LostMove move, CashEvents.Place events) {
+        CashCommand cash = move.cash();
         if (move.witness() == Witness.LOG) {
             new DealBalances(sql, key).add(cash);
-            host.link(sql, noted.events(), purposeOf(move), hooks.name(sql, key, accounts(List.of(cash))));
+            host.link(sql, events, purposeOf(move), hooks.name(sql, key, accounts(List.of(cash))));
         } else if (move.witness() == Witness.STORE) {
             new DealBalances(sql, key).add(cash.withMicros(-cash.micros()));
         }
-        return move;
     }
 
     static String purposeOf(LostMove move) {
@@ -99,6 +66,10 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
         OpenItems items = new OpenItems(sql);
         List<LostMove> moves = new ArrayList<>();
         items.find(Recovery.PAYMENTS, key).ifPresent(known -> moves.addAll(known.moves));
+        // A correcting transfer that the store has yet to send may have been made in the lost time.
+        moves.removeIf(due -> due.witness() == Witness.STORE
+                && EntryNote.CORRECTION.equals(due.type())
+                && added.stream().map(LostMove::cash).anyMatch(due.cash()::equals));
         moves.addAll(added);
         List<CashCommand> cash = moves.isEmpty()
                 ? new DealBalances(sql, key).all()
@@ -174,7 +145,7 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
             return Optional.empty();
         }
         hooks.checkDismissal(sql, item);
-        item.moves.clear();
+        item.takeMoves();
         new DealBalances(sql, item.key()).letPaymentsStand();
         host.releaseWaiting(sql);
         // Held cash that no deal needs must still go back.

@@ -31,6 +31,9 @@ public final class Recovery {
     /** The kind of the items with lost payments. */
     public static final String PAYMENTS = "payments";
 
+    /** The kind of the items with delivered hours that no deal bills. */
+    public static final String USAGE = "usage";
+
     /** The kind of the items with a lost exchange for physical. */
     public static final String EXCHANGE = "exchange";
 
@@ -88,10 +91,7 @@ public final class Recovery {
         noteHandlers.put(
                 Successors.NOTE, (sql, note) -> new Successors(host, hooks, sql).replace(note.id(1), note.id(2)));
         // The payment's next attempt carries out the decision.
-        ClosedAccounts.KINDS.forEach(kind -> remedies.put(kind, (_, _, _) -> {
-            isNeeded = true;
-            return Optional.empty();
-        }));
+        ClosedAccounts.KINDS.forEach(kind -> remedies.put(kind, (_, _, _) -> Optional.empty()));
     }
 
     private void bookLogged(Transaction sql) {
@@ -135,6 +135,11 @@ public final class Recovery {
         return hooks;
     }
 
+    /** Lets operators settle a deal by a transfer. The service's view must have the accounts. */
+    public void offerTransfers(ServiceApi api) {
+        new CorrectingTransfers(this, host, api.name()).declare(api);
+    }
+
     /** Sets who audits the service while it works. */
     public void useAuditor(Auditor own) {
         auditor = Optional.of(own);
@@ -162,7 +167,6 @@ public final class Recovery {
 
     /** Has the exchange return what it holds too much of a booked item's account, or hold what it lacks. A new item shows the progress. */
     public void alignHold(Transaction sql, OpenItem booked, Map<Currency, Long> surplusMicros) {
-        isNeeded = true;
         new Corrections(host, hooks, sql).alignHold(booked, surplusMicros);
     }
 
@@ -370,6 +374,7 @@ public final class Recovery {
     }
 
     void prompt() {
+        isNeeded = true;
         isPrompted = true;
     }
 }

@@ -1,5 +1,6 @@
 package org.calx.service.internal.recovery;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.calx.model.OperatorCommand;
@@ -10,6 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class RecoveryApi {
     public static final String LIST = "get_open_items";
     public static final String DECIDE = "decide_open_item";
+    public static final String CORRECT = "calx_correct";
     public static final int PAGE = 200;
 
     private RecoveryApi() {}
@@ -50,6 +52,36 @@ public final class RecoveryApi {
 
             @Field(value = "Why; needed to dismiss.", min = 1, max = 500)
             Optional<String> reason) {}
+
+    /** A transfer that settles what booking or reversing cannot. */
+    public record Correction(
+            @Field(value = "The item whose deal it settles; it may be closed.", min = 1)
+            long itemId,
+
+            @Field(value = "The account that pays.", min = 1)
+            int from,
+
+            @Field(value = "The account that receives.", min = 1)
+            int to,
+
+            @Field(value = "The amount, in the service's currency.", min = 1)
+            long micros) {
+        /** Returns what an operator signs. A holder of the service's token can name any caller, so only that shows who acts. */
+        public byte[] signedBytes(String service) {
+            return ("calx operator corrects " + service + " " + name()).getBytes(StandardCharsets.UTF_8);
+        }
+
+        String name() {
+            return "correction-" + itemId + "-" + from + "-" + to + "-" + micros;
+        }
+    }
+
+    /** One operator's approval of a correction. */
+    public record SignedCorrection(
+            @Field("The transfer.") Correction correction,
+
+            @Field(value = "The caller's Ed25519 signature, in hex.", max = 128)
+            String signature) {}
 
     /** A command that only an operator can sign. */
     public record OperatorStep(

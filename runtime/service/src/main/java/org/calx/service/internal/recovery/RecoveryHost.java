@@ -5,21 +5,35 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
 import org.calx.model.AccountStatus;
+import org.calx.model.ProtocolVersion;
 import org.calx.service.store.Transaction;
+import org.calx.view.VenueMirror;
 
 /** What {@link Recovery} needs of a service's runtime. */
 public interface RecoveryHost {
     /** The service's sender id. */
     int senderId();
 
+    /** Returns the service's view of the exchange. */
+    VenueMirror venue();
+
     /** The log's time now, in nanoseconds. */
-    long logNs();
+    default long logNs() {
+        return venue().estimatedLogNs();
+    }
 
     /** Whether the venue's protocol has notes. */
-    boolean hasNotes();
+    default boolean hasNotes() {
+        return venue().venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number();
+    }
 
-    /** Returns an account's status; empty if the exchange does not know it. */
-    Optional<AccountStatus> statusOf(int accountId);
+    /** Returns whether the exchange has an account, and has not closed it. */
+    default boolean isOpen(int accountId) {
+        return venue().accounts()
+                .find(accountId)
+                .filter(account -> account.status() != AccountStatus.CLOSED)
+                .isPresent();
+    }
 
     /** Runs work in one transaction. */
     void transact(Consumer<Transaction> work);

@@ -3,7 +3,6 @@ package org.calx.service.internal.recovery;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.calx.model.AccountStatus;
 import org.calx.service.internal.recovery.LostMove.Witness;
 import org.calx.service.internal.recovery.RecoveryApi.ItemState;
 import org.calx.service.method.ApiException;
@@ -19,7 +18,7 @@ record Successors(RecoveryHost host, DealHooks hooks, Transaction sql) {
         return moves.stream()
                 .filter(move -> move.witness() == Witness.ARCHIVE && hooks.takesSuccessor(key))
                 .flatMap(move -> Stream.of(move.cash().accountId(), move.cash().toAccountId()))
-                .filter(id -> id > 0 && host.statusOf(id).isEmpty())
+                .filter(id -> id > 0 && host.venue().accounts().find(id).isEmpty())
                 .findFirst();
     }
 
@@ -29,7 +28,7 @@ record Successors(RecoveryHost host, DealHooks hooks, Transaction sql) {
      * @throws ApiException if that account is not open, or would deal with itself
      */
     void name(int lostId, int successorId) {
-        if (host.statusOf(successorId).orElse(AccountStatus.CLOSED) == AccountStatus.CLOSED) {
+        if (!host.isOpen(successorId)) {
             throw ApiException.invalid("account_id", "is no open account");
         }
         if (itemsOf(lostId).anyMatch(item -> item.difference.accounts().contains(successorId))) {

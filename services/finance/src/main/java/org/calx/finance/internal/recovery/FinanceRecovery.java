@@ -17,14 +17,12 @@ import org.calx.finance.fund.Fund;
 import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.lending.LoanSettlement;
 import org.calx.finance.internal.lending.UnitLoan;
-import org.calx.finance.internal.lending.UnitLoans;
 import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.internal.service.DealDocuments;
 import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Document;
-import org.calx.finance.units.Offer;
 import org.calx.finance.units.UnitBid;
 import org.calx.finance.units.UnitBids;
 import org.calx.model.Currency;
@@ -54,8 +52,6 @@ public final class FinanceRecovery implements DealHooks {
         recovery.useDeals(this);
         Funds.recoverWith(recovery, service::run);
         Loans.recoverWith(recovery, service::run);
-        recovery.onLostNote(
-                UnitLoans.NOTE, (sql, note) -> service.run(sql, books -> new UnitLoans(books).restore(note)));
     }
 
     @Override
@@ -84,23 +80,6 @@ public final class FinanceRecovery implements DealHooks {
     }
 
     @Override
-    public Optional<String> sharedAsset(Transaction sql, String key) {
-        return service.within(
-                sql,
-                books -> find(books, key).flatMap(FinanceRecovery::securityId).map(String::valueOf));
-    }
-
-    private static Optional<Long> securityId(Document deal) {
-        return switch (deal) {
-            case Fund fund -> Optional.of(fund.securityId);
-            case Offer offer -> Optional.of(offer.securityId);
-            case UnitBid bid -> Optional.of(bid.securityId);
-            case UnitLoan loan -> Optional.of(loan.securityId);
-            default -> Optional.empty();
-        };
-    }
-
-    @Override
     public Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
         boolean hasPaid = moves.stream()
                 .anyMatch(move -> !move.cash().isHold()
@@ -111,7 +90,7 @@ public final class FinanceRecovery implements DealHooks {
                         hasPaid && service.within(sql, books -> find(books, key).isEmpty()));
     }
 
-    /** The notes of a fund's dealing name the lost account, so its successor would be paid for units and keep them. */
+    /** The notes of orders to redeem name the lost account, so its successor would be paid for units and keep them. */
     @Override
     public boolean takesSuccessor(String key) {
         return !isShared(key);
@@ -126,8 +105,8 @@ public final class FinanceRecovery implements DealHooks {
     }
 
     @Override
-    public List<LostMove> book(Transaction sql, String key, List<LostMove> moves) {
-        List<LostMove> kept = new ArrayList<>();
+    public List<CashCommand> book(Transaction sql, String key, List<LostMove> moves) {
+        List<CashCommand> kept = new ArrayList<>();
         for (LostMove move : moves) {
             Stream.of(Purpose.values())
                     .filter(purpose -> purpose.name().equals(move.purpose()))
@@ -138,17 +117,12 @@ public final class FinanceRecovery implements DealHooks {
         return kept;
     }
 
-    private void repeat(Books books, Document deal, Purpose purpose, LostMove move, List<LostMove> kept) {
-        Runnable request = () -> {
-            if (!move.cash().isHold()) {
-                repeatPayment(books, deal, purpose, move);
-            } else if (repeatHold(books, deal, purpose, move)) {
-                kept.add(move);
-            }
-        };
-        securityId(deal)
-                .filter(_ -> !(deal instanceof Fund))
-                .ifPresentOrElse(id -> new Funds(books).repeatTransfer(id, move.timeNs(), request), request);
+    private void repeat(Books books, Document deal, Purpose purpose, LostMove move, List<CashCommand> kept) {
+        if (!move.cash().isHold()) {
+            repeatPayment(books, deal, purpose, move);
+        } else if (repeatHold(books, deal, purpose, move)) {
+            kept.add(move.cash());
+        }
     }
 
     /** An estate's own work finds what it owes, and holds it again. So does a fund's, if it now owes less than it paid. */
@@ -156,8 +130,7 @@ public final class FinanceRecovery implements DealHooks {
         if (purpose == Purpose.ESTATE
                 || purpose == Purpose.REDEMPTION
                         && deal instanceof Fund fund
-                        && new Funds(books).repeatDealing(fund, move.timeNs())
-                                < move.cash().micros()) {
+                        && fund.payableMicros() < move.cash().micros()) {
             return false;
         }
         if (deal instanceof Facility loan) {

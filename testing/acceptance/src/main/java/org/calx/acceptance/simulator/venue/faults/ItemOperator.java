@@ -1,11 +1,14 @@
 package org.calx.acceptance.simulator.venue.faults;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Rows;
@@ -18,6 +21,7 @@ import tools.jackson.databind.JsonNode;
 final class ItemOperator implements Check {
 
     private static final int MAX_OPEN_DAYS = 3;
+    private static final BigDecimal SUCCESSORS_CASH = BigDecimal.valueOf(100_000);
 
     private final World world;
     private final Map<String, Integer> openDays = new HashMap<>();
@@ -36,13 +40,51 @@ final class ItemOperator implements Check {
         items.stream()
                 .filter(item -> name(item).startsWith("finance") && item.has("reverse") && turn.chance(0.25))
                 .forEach(item -> recover("--reverse", name(item)));
+        nameSuccessors(items);
         if (!items.isEmpty()) {
             decideAll();
             Repairs.awaitRetries(world);
             decideAll();
         }
-        list().stream().filter(Rows.where("kind", "bank", "access", "audit")).forEach(this::dismiss);
+        list().stream()
+                .filter(Rows.where("kind", "bank", "access", "audit", "history"))
+                .forEach(this::dismiss);
         unfreezeLeavers(items);
+    }
+
+    /** The owner of each lost account that had rented or let machines signs up again, and pays in. */
+    private void nameSuccessors(List<JsonNode> items) {
+        for (Customer lost : List.copyOf(world.allCustomers())) {
+            items.stream()
+                    .filter(Rows.where("kind", "payments").and(Rows.where("needs_account", true)))
+                    .filter(item -> name(item).startsWith(JournalFeed.GRID)
+                            && absentIds(item).equals(List.of(lost.accountId())))
+                    .findFirst()
+                    .ifPresent(item -> {
+                        Customer successor = world.openAccount(lost.name() + "-again", Set.of());
+                        successor.standAside();
+                        world.bank().deposit(successor, SUCCESSORS_CASH);
+                        world.check(check -> check.onSuccessor(lost.accountId(), successor.accountId()));
+                        recover("--book", name(item), "--account", successor.accountId());
+                        world.tally().judged("successor");
+                    });
+        }
+    }
+
+    private List<Integer> absentIds(JsonNode item) {
+        return item.get("accounts")
+                .valueStream()
+                .map(JsonNode::asInt)
+                .filter(id -> world.customer(id).isEmpty())
+                .toList();
+    }
+
+    /** Returns to its payer what a booked deal has not repeated. */
+    private void giveUp(JsonNode item) {
+        if (Rows.where("kind", "payments").and(Rows.where("state", "booking")).test(item)) {
+            recover("--reverse", name(item));
+        }
+        list().stream().filter(Rows.where("item", name(item))).forEach(this::dismiss);
     }
 
     private void unfreezeLeavers(List<JsonNode> items) {
@@ -76,7 +118,7 @@ final class ItemOperator implements Check {
         items.stream()
                 .filter(Rows.where("kind", "job", "files", "disk").negate())
                 .filter(item -> openDays.merge(name(item), 1, Integer::sum) >= MAX_OPEN_DAYS || world.isLastEvening())
-                .forEach(this::dismiss);
+                .forEach(this::giveUp);
         if (world.isLastEvening()) {
             // A dismissed item may open again, and a rejected payment waits for its next attempt.
             Repairs.awaitRetries(world);

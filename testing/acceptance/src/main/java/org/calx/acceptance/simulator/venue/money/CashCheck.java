@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.grid.internal.money.GridEntryType;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.Leg;
 import org.calx.service.internal.journal.PostedEntry;
@@ -41,8 +43,8 @@ public final class CashCheck implements Check {
     private final Map<Integer, Long> startMicros = new HashMap<>();
     private final Differences differences;
 
-    /** If its sale is lost too, sold rent goes to its seller, whom the leg does not name. */
-    private long lostSoldRentMicros;
+    /** By account, the lost release fees that it has paid or received. They stand, and no later payment repeats them. */
+    private final Map<Integer, Long> lostFeesMicros = new HashMap<>();
 
     CashCheck(World world, Ledger ledger, String service) {
         this.world = world;
@@ -72,12 +74,28 @@ public final class CashCheck implements Check {
             lost.forEach(posted -> forEachPayment(posted, (route, micros) -> {
                 lostMicros.merge(route, micros, Long::sum);
                 unrepeatedMicros.merge(route, micros, Long::sum);
+                if (GridEntryType.RELEASE_FEE.word().equals(posted.entry().type())) {
+                    Stream.of(route.payerId, route.payeeId).forEach(id -> lostFeesMicros.merge(id, micros, Long::sum));
+                }
             }));
-            lostSoldRentMicros += lost.stream()
-                    .flatMap(this::legs)
-                    .filter(leg -> "sold_rent".equals(leg.purpose()))
-                    .mapToLong(Leg::micros)
-                    .sum();
+        }
+    }
+
+    @Override
+    public void onSuccessor(int lostId, int successorId) {
+        IntUnaryOperator present = id -> id == lostId ? successorId : id;
+        for (Route lost : List.copyOf(lostMicros.keySet())) {
+            Route route = new Route(lost.deal, present.applyAsInt(lost.payerId), present.applyAsInt(lost.payeeId));
+            lostMicros.merge(route, lostMicros.remove(lost), Long::sum);
+            unrepeatedMicros.merge(route, unrepeatedMicros.remove(lost), Long::sum);
+        }
+    }
+
+    @Override
+    public void onCorrection(String name, int payerId, int payeeId, long micros) {
+        if (name.equals(service)) {
+            startMicros.merge(payerId, -micros, Long::sum);
+            startMicros.merge(payeeId, micros, Long::sum);
         }
     }
 
@@ -145,7 +163,7 @@ public final class CashCheck implements Check {
                     "what account " + id + " has gained",
                     micros + startMicros.getOrDefault(id, 0L),
                     loggedMicros,
-                    leadMicros.getOrDefault(id, 0L) + lostSoldRentMicros);
+                    leadMicros.getOrDefault(id, 0L) + lostFeesMicros.getOrDefault(id, 0L));
             // What the hold of a dismissed deal lacks is taken from its release.
             long lackMicros = sql.number(
                     "SELECT SUM(micros) FROM calx_deal_balance WHERE account = ? AND to_account = 0 AND micros < 0",
@@ -162,7 +180,7 @@ public final class CashCheck implements Check {
         if (doubtfulIds.isEmpty()) {
             lostMicros.clear();
             unrepeatedMicros.clear();
-            lostSoldRentMicros = 0;
+            lostFeesMicros.clear();
         }
     }
 

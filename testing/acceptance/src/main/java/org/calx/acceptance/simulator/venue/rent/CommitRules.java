@@ -54,22 +54,7 @@ record CommitRules(Commit commit, Sales sales) {
         Lease before = change.before() == null ? blank(lease) : change.before();
         FeeRules fees = new FeeRules(commit, sales, before, lease);
         UsageRules usage = new UsageRules(commit, sales, before, lease);
-        if (change.before() == null && lease.isOver()) {
-            // A lost lease comes back with the cash that the log has held for it. What its buyer paid itself has
-            // returned.
-            Stream<Entry> paid = Stream.of(GridEntryType.RELEASE, GridEntryType.USAGE, GridEntryType.RELEASE_FEE)
-                    .flatMap(type -> commit.store.lostEntries(type, lease));
-            before.pendingMicros = lostMicros(GridEntryType.RENT_HOLD, lease)
-                    - GridStore.sumMicros(
-                            paid,
-                            leg -> leg.from().accountId() == leg.to().accountId()
-                                    && !Commit.SOLD_RENT.equals(leg.purpose()));
-            // The lost charge took the fee from held cash, with at most the tax that it includes.
-            long heldMicros =
-                    GridStore.sumMicros(commit.store.lostEntries(GridEntryType.RELEASE_FEE, lease), leg -> !leg.from()
-                            .isOwed());
-            fees.expectPlainFee(Math.clamp(lease.feeMicros, heldMicros, Vat.grossMicros(lease, heldMicros)));
-        }
+
         new TermRules(commit).check(change);
         new HoldRules(commit).checkLease(before, lease);
         new DamageRules(commit, sales, before, lease).checkFixedRises();
@@ -86,10 +71,6 @@ record CommitRules(Commit commit, Sales sales) {
         Lease blank = new Lease();
         blank.begin(lease.startS, lease.priceMicros());
         return blank;
-    }
-
-    private long lostMicros(GridEntryType type, Lease lease) {
-        return GridStore.sumMicros(commit.store.lostEntries(type, lease), _ -> true);
     }
 
     private void onContract(Mirror.Change<FirmContract> change) {

@@ -74,7 +74,7 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
         return Math.clamp(lossMicros, commit.shown.minFeeMicros(rentMicros), rentMicros);
     }
 
-    void expectPlainFee(long micros) {
+    private void expectPlainFee(long micros) {
         commit.requireEqual("grid.release_fee", lease, lease.feeMicros, micros);
         sales.expect(new Sales.Sale(
                 GridEntryType.RELEASE_FEE, lease, lease.accountId, lease.seller, micros, commit.nowS, true));

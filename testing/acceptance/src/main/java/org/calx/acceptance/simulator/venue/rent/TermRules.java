@@ -147,8 +147,8 @@ record TermRules(Commit commit) {
         long bps;
         if (before != null || lease.contractId != 0) {
             bps = Vat.includedBps(before != null ? before : commit.store.leases.get(lease.contractId));
-        } else if (lease.isOver() || lease.origin == Lease.Origin.AUCTION && contract == null) {
-            // A lost lease was agreed earlier, and nodes that are only set aside have no buyer.
+        } else if (lease.origin == Lease.Origin.AUCTION && contract == null) {
+            // Nodes that are only set aside have no buyer.
             return;
         } else {
             bps = new Taxes(commit)

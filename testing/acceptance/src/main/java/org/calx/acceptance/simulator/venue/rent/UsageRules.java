@@ -48,9 +48,8 @@ record UsageRules(Commit commit, Sales sales, Lease before, Lease lease) {
         requireQuantity(GridEntryType.USAGE, Hours.usedUnitS(lease, fromS, lease.settledS));
         commit.require(
                 "paid-ahead", lease, lease.settledS <= Math.max(fromS, commit.nowS), "is settled beyond the present");
-        // A workload runs on for a moment while the exchange rejects its hold, and a lost lease may have returned its
-        // rent.
-        boolean mayLack = lease.use.failedPurchaseS != 0 || lease.use.unpaidS != 0 || before.placements.isEmpty();
+        // A workload runs on for a moment while the exchange rejects its hold.
+        boolean mayLack = lease.use.failedPurchaseS != 0 || lease.use.unpaidS != 0;
         long heldMicros = mayLack
                 ? before.heldMicros
                         + GridStore.sumMicros(commit.entries(GridEntryType.RENT_HOLD, lease), _ -> true)

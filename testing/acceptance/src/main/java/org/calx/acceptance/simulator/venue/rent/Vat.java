@@ -9,7 +9,7 @@ import org.calx.grid.state.Lease;
 public final class Vat {
     private Vat() {}
 
-    /** Returns the rate that a lease's or a contract's prices include. A lost lease of a venue without tax has none. */
+    /** Returns the rate that a lease's or a contract's prices include.  */
     static long includedBps(Document deal) {
         Long bps = deal instanceof Lease lease ? lease.taxBps : ((FirmContract) deal).taxBps;
         return bps == null ? 0 : bps;

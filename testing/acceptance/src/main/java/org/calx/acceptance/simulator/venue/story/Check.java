@@ -28,6 +28,12 @@ public interface Check {
     /** When a service's store has gone back and lost these entries, before the service starts again. */
     default void onStoreBack(String service, List<PostedEntry> lost) {}
 
+    /** Before the operator books the payments of an account that a restore has lost for a new one. */
+    default void onSuccessor(int lostId, int successorId) {}
+
+    /** After the operator has made a correcting transfer. */
+    default void onCorrection(String service, int payerId, int payeeId, long micros) {}
+
     /** When a fault begins. */
     default void onIncident(Incident incident) {}
 

@@ -184,17 +184,16 @@ record FundStakes(Commit commit, Doc fund) {
         creditors.forEach(stake -> stake.set(VALUE, share(stake.get(VALUE), left, claimed)));
     }
 
-    /** Ends each stake whose futures are traded, and returns the account, final value and unused dealing fee of each. */
-    List<List<Long>> closeTraded() {
-        return accountIds().stream()
+    /** Ends each stake whose futures are traded. */
+    void closeTraded() {
+        accountIds().stream()
                 .filter(accountId -> of(accountId).list("open").stream()
                         .allMatch(size -> size.json().asLong() == 0))
-                .map(this::close)
-                .toList();
+                .forEach(this::close);
     }
 
     /** Ends a stake: the manager gets the dealing fee that its trades have not used, and the investor any value above zero. */
-    List<Long> close(long accountId) {
+    private void close(long accountId) {
         Doc stake = of(accountId);
         long feeMicros = Math.clamp(stake.get(VALUE) - stake.get("agreed_micros"), 0, stake.get("fee_micros"));
         long micros = stake.get(VALUE) - feeMicros;
@@ -204,6 +203,5 @@ record FundStakes(Commit commit, Doc fund) {
         if (micros < 0) {
             of(accountId).set(VALUE, micros);
         }
-        return List.of(accountId, micros, feeMicros);
     }
 }
