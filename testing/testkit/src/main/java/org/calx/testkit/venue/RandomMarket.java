@@ -143,12 +143,8 @@ public final class RandomMarket {
         outcome(operator.setRiskArray(instrument, ++version, losses));
     }
 
-    private static void require(CommandOutcome outcome) {
-        assertThat(outcome.reason()).isEqualTo(RejectReason.NONE);
-    }
-
     private void must(CompletableFuture<CommandOutcome> command) {
-        require(outcome(command));
+        assertThat(outcome(command).reason()).isEqualTo(RejectReason.NONE);
     }
 
     private CommandOutcome outcome(CompletableFuture<CommandOutcome> command) {
@@ -316,7 +312,7 @@ public final class RandomMarket {
     public void moveOrder() {
         int account = account();
         CommandOutcome buy = outcome(operator.submitOrder(OrderRequest.limit(account, FUTURE, Side.BUY, 230, 3)));
-        require(buy);
+        assertThat(buy.reason()).isEqualTo(RejectReason.NONE);
         must(operator.amendOrder(account, buy.reference(), 231, 3));
     }
 
@@ -388,6 +384,10 @@ public final class RandomMarket {
             if (protocol == ProtocolVersion.SPREADS_AND_PROTECTIONS.number()) {
                 listSpread();
                 list(InstrumentSpec.perpetual(PERPETUAL, product, 730, 2_500_000, new PerpetualTerms(50)));
+            }
+            if (protocol == ProtocolVersion.KEPT_PROMISES.number()) {
+                // The next version adds no event, so it needs no day of its own.
+                must(operator.setProtocolVersion(++protocol));
             }
         }
         must(operator.setMarketPhase(1, day, MarketPhase.AUCTION));
