@@ -96,7 +96,7 @@ class BrokerStoryTest {
                         port,
                         "--fix",
                         port + 1))
-                .contains("alpha: 37 futures", "100000.00 USD");
+                .contains("alpha: 50 futures", "100000.00 USD");
         start();
         for (String name : List.of("ann", "bob")) {
             logins.put(
@@ -219,12 +219,17 @@ class BrokerStoryTest {
 
     private void checkBank() {
         assertThatThrownBy(() -> office("status")).hasMessageContaining("statement is due");
-        office("reconcile", "--closing", 40_000, "--date", "2027-01-31");
+        office("client", "house", "--deposit", 500, "--reference", "capital");
         api(
                 "carol",
                 "approvals",
                 Map.of("proposal_id", api("carol", "office", null).findValue("proposal_id")));
-        assertThat(office("status")).contains("2027-02-01: USD", "40000.00 by the statement");
+        office("reconcile", "--closing", 40_500, "--date", "2027-01-31");
+        api(
+                "carol",
+                "approvals",
+                Map.of("proposal_id", api("carol", "office", null).findValue("proposal_id")));
+        assertThat(office("status")).contains("2027-02-01: USD", "40500.00 by the statement");
     }
 
     private BigDecimal equity(String client, String date) {

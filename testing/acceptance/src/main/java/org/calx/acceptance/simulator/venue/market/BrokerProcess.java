@@ -33,6 +33,7 @@ final class BrokerProcess implements AutoCloseable {
                         "broker.conf",
                         """
                 operator-secret = %s, currency = %s, http = "%s", data = %s
+                office { two-approvals = true, bank-statements = true }
                 policy.house-fills-exits = true
                 venues.calx { type = calx, follow = true, url = "%s", key = "%s", secret = "%s", products = [%s] }
                 """.formatted(
@@ -47,13 +48,25 @@ final class BrokerProcess implements AutoCloseable {
                                 + String.join("\n", settings));
         world.venue().parts().add(PART, POLL, () -> Main.execute("broker", "run", file.toString()));
         world.venue().runFor(CATCH_UP);
+        hireClerk();
     }
 
     /** Calls its REST API as the operator, who may act for any client. A rejection is an answer with an {@code error}. */
     JsonNode call(String verb, String path, String fields, Object... values) {
+        JsonNode answer = callAs("operator:" + SECRET, verb, path, fields, values);
+        return answer.has("proposal_id") ? callAs(hireClerk(), verb, path, fields, values) : answer;
+    }
+
+    /** Gives the second person, who approves a request by repeating it, a new secret. Returns their login. */
+    private String hireClerk() {
+        return "clerk:"
+                + call("POST", "staff", "'name': 'clerk'").path("secret").asString();
+    }
+
+    private JsonNode callAs(String login, String verb, String path, String fields, Object... values) {
         String body = "{" + fields.formatted(values).replace('\'', '"') + "}";
         HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + ADDRESS + "/api/" + path))
-                .header("Authorization", "Bearer operator:" + SECRET)
+                .header("Authorization", "Bearer " + login)
                 .method(verb, HttpRequest.BodyPublishers.ofString(body))
                 .build();
         JsonNode answer = ApiJson.MAPPER.readTree(world.venue().run(() -> send(request)));

@@ -140,6 +140,9 @@ class BrokerDayTest extends BrokerStory {
         fill("dora", JAN, -100, "");
         moveToDay(1);
         pay("dora", -200_000 - 7_300);
+        // The bank has the four deposits, less Dora's withdrawal. Advances at the venue never pass through it.
+        JsonNode proof = call("POST", "bank-statements", "'currency': 'USD', 'date': '2026-12-29', 'closing': 592700");
+        assertThat(proof.path("status").asString()).as("%s", proof).isEqualTo("proved");
         await("Dora's account is empty", () -> dora.money("equity").doubleValue() < 0.01);
         assertBooksAgree();
     }
