@@ -48,7 +48,7 @@ public enum ProtocolVersion {
      * default's reach; liquidation checks partial fills.
      */
     KEPT_PROMISES,
-    /** A client order id is remembered for 15 minutes, however many orders follow it. */
+    /** A client order id is remembered for 15 minutes, however many orders follow it; a client may settle any amount with its member. */
     SAFE_RESENDS;
 
     private static final ProtocolVersion[] VALUES = values();

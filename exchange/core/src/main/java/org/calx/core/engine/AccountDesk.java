@@ -12,6 +12,7 @@ import org.calx.model.KeyKind;
 import org.calx.model.KeyTerms;
 import org.calx.model.OrderSelection;
 import org.calx.model.Privilege;
+import org.calx.model.ProtocolVersion;
 import org.calx.model.PublicKey;
 import org.calx.model.QuoteGroupLimits;
 import org.calx.model.QuoteRequest;
@@ -248,7 +249,8 @@ public final class AccountDesk {
             end.finish(
                     house.members.transfer(
                             accountId,
-                            new Members.Transfer(fromAccountId, toAccountId, amountMicros, currency, purpose)),
+                            new Members.Transfer(fromAccountId, toAccountId, amountMicros, currency, purpose),
+                            outflows.venue().protocol.has(ProtocolVersion.SAFE_RESENDS)),
                     0);
         }
     }

@@ -102,14 +102,32 @@ public final class Members {
 
     /** Moves cash that the payer could withdraw, or says why not. @param actorId who orders it */
     public RejectReason transfer(int actorId, Transfer transfer) {
-        RejectReason reason = check(actorId, transfer);
+        return transfer(actorId, transfer, false);
+    }
+
+    /**
+     * Moves cash that the payer could withdraw, or says why not.
+     *
+     * @param clientsMaySettle whether a client may itself pay its member more than the advances, as from protocol version 15
+     */
+    public RejectReason transfer(int actorId, Transfer transfer, boolean clientsMaySettle) {
+        boolean settles = clientsMaySettle
+                && actorId == transfer.fromId
+                && transfer.purpose == TransferPurpose.SETTLEMENT
+                && isClientOf(actorId, transfer.toId);
+        RejectReason reason = check(actorId, transfer, settles);
         if (reason == RejectReason.NONE) {
+            if (settles) {
+                // What exceeds the advances must not offset later ones.
+                long excessMicros = Math.max(0, transfer.amountMicros - advancedMicros(actorId, transfer.currency));
+                keep(claim(actorId, transfer.currency, excessMicros, 0));
+            }
             pay(transfer.purpose == TransferPurpose.FEES ? JournalKind.COMMISSION : JournalKind.TRANSFER, transfer);
         }
         return reason;
     }
 
-    private RejectReason check(int actorId, Transfer transfer) {
+    private RejectReason check(int actorId, Transfer transfer, boolean settles) {
         int fromId = transfer.fromId;
         if (transfer.amountMicros < 1
                 || transfer.currency == null
@@ -123,7 +141,7 @@ public final class Members {
         if (memberOf(fromId) != memberOf(transfer.toId) || actorId != fromId && actorId != memberOf(fromId)) {
             return RejectReason.NOT_SAME_MEMBER;
         }
-        if (isClient(fromId) && transfer.amountMicros > mostOfClientMicros(transfer)) {
+        if (isClient(fromId) && !settles && transfer.amountMicros > mostOfClientMicros(transfer)) {
             return RejectReason.CLIENT_MONEY;
         }
         return transfer.amountMicros > tables.transfers().withdrawableMicros(fromId, transfer.currency)

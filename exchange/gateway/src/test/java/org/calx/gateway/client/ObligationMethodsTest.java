@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import org.calx.api.client.OrderRequest;
 import org.calx.margin.ScenarioArray;
+import org.calx.model.ApiKey;
 import org.calx.model.Currency;
 import org.calx.model.ExerciseStyle;
 import org.calx.model.MarketPhase;
@@ -66,6 +67,24 @@ class ObligationMethodsTest {
     }
 
     @Test
+    void aClientSettlesBeyondItsAdvancesFromVersion15() {
+        String payment = "{'currency':'USD','amount':50,'destination':11,'purpose':'settlement'}";
+        venue.done(venue.operator.assignAccount(TRADER, MAKER, Segregation.INDIVIDUAL, 0));
+        assertThat(refusal(TRANSFER, payment.replace("settlement", "margin"))).isEqualTo("client_money");
+        assertThat(call(TRANSFER, payment).get("state").asString()).isEqualTo("confirmed");
+        try (GatewayVenue older = new GatewayVenue(ProtocolVersion.KEPT_PROMISES, config -> config);
+                TestClient trader = new TestClient(older)) {
+            older.keys.put("payer-key", GatewayVenue.SECRET);
+            older.done(older.operator.registerApiKey(new ApiKey("payer-key", TRADER, ApiKey.READ | ApiKey.WITHDRAW)));
+            older.awaitGateway();
+            trader.signIn("payer-key", GatewayVenue.SECRET);
+            older.done(older.operator.assignAccount(TRADER, MAKER, Segregation.INDIVIDUAL, 0));
+            assertThat(trader.error(TRANSFER, payment.replace('\'', '"')).toString())
+                    .contains("client_money");
+        }
+    }
+
+    @Test
     void aMemberGetsBackWhatHeHasAdvancedAndGivesLotsUp() {
         venue.done(venue.operator.assignAccount(MAKER, TRADER, Segregation.INDIVIDUAL, 0));
         assertThat(call("private/get_subaccounts", "{}").at("/1/segregation").asString())
@@ -73,6 +92,8 @@ class ObligationMethodsTest {
         call(TRANSFER, "{'currency':'USD','amount':50,'destination':11,'purpose':'margin'}");
         String back = "{'currency':'USD','amount':%s,'source':11,'destination':12,'purpose':'margin'}";
         assertThat(refusal(TRANSFER, back.formatted("50.01"))).isEqualTo("client_money");
+        assertThat(refusal(TRANSFER, back.formatted("50.01").replace("margin", "settlement")))
+                .isEqualTo("client_money");
         assertThat(call(TRANSFER, back.formatted("50")).get("state").asString()).isEqualTo("confirmed");
 
         call("private/buy", "{'instrument_name':'H100-31DEC26','amount':5,'type':'market'}");

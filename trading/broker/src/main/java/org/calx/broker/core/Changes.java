@@ -111,15 +111,7 @@ final class Changes {
                     }
                 }
             }
-            case VenueNews.Reopened reopened -> {
-                if (route.listings.get(reopened.symbol()) instanceof Listing listing) {
-                    listing.rejectedUntilNs = 0;
-                    listing.rejectPauseNs = 0;
-                    if (state.hasIndependentOrders) {
-                        listing.market.open.forEach(open -> open.pausedUntilNs.remove(route.name()));
-                    }
-                }
-            }
+            case VenueNews.Reopened reopened -> onReopened(route, reopened.symbol());
             case VenueNews.Reduced _ -> throw new IllegalArgumentException("it is about an order");
             case VenueNews.NotExercised answer -> exercises.onRejected(answer);
             case VenueNews.Days days -> dayEnd.onDays(route, days);
@@ -130,6 +122,16 @@ final class Changes {
                 if (route.accounts.get(log.client()) instanceof VenueAccount account) {
                     log.rows().forEach(row -> ledger.book(route, account, row));
                 }
+            }
+        }
+    }
+
+    private void onReopened(Route route, String symbol) {
+        if (route.listings.get(symbol) instanceof Listing listing) {
+            listing.rejectedUntilNs = 0;
+            listing.rejectPauseNs = 0;
+            if (state.hasIndependentOrders) {
+                listing.market.open.forEach(open -> open.pausedUntilNs.remove(route.name()));
             }
         }
     }

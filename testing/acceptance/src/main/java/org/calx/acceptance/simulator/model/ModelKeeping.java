@@ -131,6 +131,7 @@ final class ModelKeeping {
             return RejectReason.NOT_NEXT_PROTOCOL_VERSION;
         }
         version = next;
+        state.clientsMaySettle = version >= VERSION_OF_SAFE_RESENDS;
         state.resendWindowNs = version >= VERSION_OF_SAFE_RESENDS ? RESEND_WINDOW_NS : 0;
         state.gains.areTracked = version >= VERSION_OF_THIN_VENUE;
         state.isThinVenue = version >= VERSION_OF_THIN_VENUE;

@@ -97,7 +97,11 @@ final class ModelMembers {
                         && feesMicros.getOrDefault(fromId, 0L) + transfer.micros()
                                 <= assigned.get(fromId).dailyFeeMicros()
                 || isToHouse(fromId, toId) && isAdvance && transfer.micros() <= advancedMicros.getOrDefault(fromId, 0L);
-        if (!isAllowed) {
+        boolean settles = state.clientsMaySettle
+                && transfer.accountId() == fromId
+                && isToHouse(fromId, toId)
+                && transfer.purpose() == TransferPurpose.SETTLEMENT;
+        if (!isAllowed && !settles) {
             return RejectReason.CLIENT_MONEY;
         }
         if (transfer.micros() > margin.withdrawableMicros(fromId, Currency.USD)) {
@@ -106,7 +110,15 @@ final class ModelMembers {
         if (isFee && isToHouse(fromId, toId)) {
             feesMicros.merge(fromId, transfer.micros(), Long::sum);
         }
-        pay(isFee ? JournalKind.COMMISSION : JournalKind.TRANSFER, fromId, toId, transfer.micros(), isAdvance);
+        if (settles) {
+            advancedMicros.computeIfPresent(fromId, (_, owed) -> owed - Math.clamp(owed, 0, transfer.micros()));
+        }
+        pay(
+                isFee ? JournalKind.COMMISSION : JournalKind.TRANSFER,
+                fromId,
+                toId,
+                transfer.micros(),
+                isAdvance && !settles);
         return RejectReason.NONE;
     }
 

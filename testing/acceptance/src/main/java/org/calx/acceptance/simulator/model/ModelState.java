@@ -47,6 +47,9 @@ final class ModelState {
     /** Whether the rules of protocol version 14 apply. */
     boolean keepsPromises;
 
+    /** Whether a client may pay its member more than the advances. */
+    boolean clientsMaySettle;
+
     /** The ids that the exchange gave to the orders that the command at hand has made. */
     Deque<Long> newOrderIds = new ArrayDeque<>();
 
