@@ -18,7 +18,7 @@ record Lineage(Map<Chain, Long> numbers, List<Chain> complete) {
     /** The number of a chain that is not adopted yet. It is newer than all entries, since their writers would have adopted it. */
     static final long UNNUMBERED = Long.MAX_VALUE;
 
-    private static final String ENTRIES = "order/";
+    static final String ENTRIES = "order/";
 
     static Lineage read(Shelf shelf) throws IOException {
         Map<Chain, Long> numbers = new HashMap<>();

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -95,7 +96,10 @@ interface Shelf extends AutoCloseable {
         @Override
         public SortedMap<String, Long> list(String folder) throws IOException {
             SortedMap<String, Long> sizes = new TreeMap<>();
-            session.list(folder).forEach(entry -> sizes.put(entry.key().substring(folder.length()), entry.bytes()));
+            // These are short, and are listed between two points.
+            boolean isShort = Chain.BASES.equals(folder) || Lineage.ENTRIES.equals(folder);
+            List<S3Client.Entry> entries = isShort ? promptly(() -> session.list(folder)) : session.list(folder);
+            entries.forEach(entry -> sizes.put(entry.key().substring(folder.length()), entry.bytes()));
             return sizes;
         }
 
