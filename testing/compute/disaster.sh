@@ -1,58 +1,8 @@
 #!/bin/bash
 # A trading venue with a real agent, PostgreSQL and an S3 server loses its machine and its database. Two commands bring it back.
 # Then it is lost again, and restored from an old backup, with and without the archive. The GPUs behind its titles are simulated.
-# Everything listens on loopback.
-#
-# Needs root, SeaweedFS's weed on the path (conda-forge: seaweedfs), and: apt-get install postgresql bubblewrap jq curl openssl
-PATH=$(printf '%s\n' /usr/lib/postgresql/*/bin | tail -n 1):$PATH
-programs='weed initdb bwrap jq curl openssl'
-# shellcheck source=testing/compute/rig.sh
-. "$(dirname "$0")/rig.sh"
-
-export AWS_ENDPOINT_URL=http://127.0.0.1:$((port + 2)) AWS_ACCESS_KEY_ID=venue AWS_SECRET_ACCESS_KEY=test-only AWS_REGION=us-east-1
-unset AWS_ENDPOINT_URL_S3 AWS_SESSION_TOKEN
-say() { echo "$SECONDS s: $*"; }
-now_ms() { date +%s%3N; }
-up() { ln -sfn "$1" venue && : >venue.log && start venue "$root/calx" up "$1" && venue=${daemons[0]} && await grep listening venue.log; }
-job() {
-  printf 'resources: {cores: 1, hours: 1}\nvolumes: {data: training}\ncommand: %s\n' "$1" >job.yaml
-  await holds public/grid.get_prices '.[0].available > 0'
-  calx compute run job.yaml --yes >run.log 2>&1
-}
-
-start_s3() {
-  mkdir s3
-  echo '{"identities": [{"name": "venue", "actions": ["Admin"], "credentials": [{"accessKey": "venue", "secretKey": "test-only"}]}]}' >s3.json
-  start s3 weed server -dir s3 -ip 127.0.0.1 -master.telemetry=false -master.volumeSizeLimitMB 64 -volume.max 32 -volume.preStopSeconds 0 \
-    -s3 -s3.config s3.json -s3.port.iceberg 0 -s3.port $((port + 2)) -s3.port.grpc $((port + 3)) \
-    -master.port $((port + 4)) -master.port.grpc $((port + 5)) -volume.port $((port + 6)) -volume.port.grpc $((port + 7)) \
-    -filer.port $((port + 8)) -filer.port.grpc $((port + 9))
-  await curl -f "$AWS_ENDPOINT_URL/healthz"
-  echo 's3.bucket.create -name calx' | weed shell -master "127.0.0.1:$((port + 4)).$((port + 5))" >>s3.log 2>&1
-}
-
-# A new, empty server with 20 connections, of which three are its administrator's.
-start_database() {
-  local postgres=(setpriv --reuid nobody --regid nogroup --clear-groups)
-  install -d -o nobody pg
-  "${postgres[@]}" initdb -D pg -U postgres -A trust -E UTF8 --no-sync >pg.log
-  start pg "${postgres[@]}" postgres -D pg -h 127.0.0.1 -p $((port + 1)) -k '' -c max_connections=20
-  server=${daemons[0]} database=postgresql://calx@127.0.0.1:$((port + 1))/$1
-  await sql 'CREATE ROLE calx LOGIN'
-  sql "CREATE DATABASE $1 OWNER calx"
-}
-sql() { psql -qAt -h 127.0.0.1 -p $((port + 1)) -U postgres -c "$1"; }
-
-# lose FOLDER: no process gets to write anything more.
-lose() {
-  local children
-  mapfile -t children < <(pgrep -P "$venue")
-  kill -KILL "$venue" "${children[@]}"
-  lost_ms=$(now_ms)
-  kill -QUIT "$server"
-  wait "$venue" "$server" 2>/dev/null || true
-  rm -rf "$1" pg
-}
+# shellcheck source=testing/compute/loss-rig.sh
+. "$(dirname "$0")/loss-rig.sh"
 
 # trade SIDE: orders of one lot, ten a second, until the venue has gone.
 trade() {
@@ -60,10 +10,6 @@ trade() {
     "$CALX_URL/api/v2/private/$1?instrument_name=$future&amount=1&price=2.50&label=n[1-3000]" >"$1.json" || true
 }
 
-operate() { calx operate "$@" --dir venue; }
-new_key() { operate key create --account "$1" --scopes read --json | jq -r '.client_id + ":" + .client_secret'; }
-works() { curl -s -u "$1" "$CALX_URL/api/v2/private/get_account_summary?currency=USD" | jq -e '.result != null' >/dev/null; }
-fails() { if "$@"; then return 1; fi; }
 node_admin() { curl -fsS -X POST "http://$admin/$1"; }
 
 # post METHOD PARAMS
@@ -86,12 +32,6 @@ register_title() {
     --arg signature "$(openssl pkeyutl -sign -rawin -inkey gpus.key -in node.txt | base64 -w 0)" '{$secret, nodes: [{$node, $signature}]}')"
   post public/grid.agent_heartbeat "$(jq -n --arg secret "$secret" '{$secret, nodes: [{name: "n1", state: "healthy"}]}')"
   post private/finance.register_titles "$(api private/grid.get_title_statement)" | jq -e 'length == 1'
-}
-
-# lists PATTERN...: calx recover has an item for each.
-lists() {
-  fails calx recover venue >items.log || return 1
-  for pattern; do grep -Eq "$pattern" items.log || return 1; done
 }
 
 a_stranger_gets_nothing() {
@@ -159,7 +99,7 @@ operate key revoke --client-id "${leaked_later%:*}"
 await api 'private/grid.delete_volume?name=training'
 has_no_volume() { ! curl -s -H 'Accept: application/json' "http://127.0.0.1:$((port + 8))/buckets/calx/files/job-files/$account/volume-training/" | grep -q FullPath; }
 await has_no_volume
-await jq -e ".event > 0 and .asOfMs > $(now_ms)" second/run/archive.json
+await_point
 lose second
 
 start_database third
@@ -179,6 +119,7 @@ job 'cat data/state'
 grep -q epoch-1 run.log
 say "the backup has its deleted volume"
 calx recover third --book "$(awk '/for the lost account/ { print $1 }' items.log)" --account "$earlier_stranger"
+dismiss_history
 await calx status third
 say "all is settled, the deposit by naming its owner's new account"
 lose third

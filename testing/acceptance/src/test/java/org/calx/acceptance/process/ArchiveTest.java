@@ -58,12 +58,7 @@ class ArchiveTest {
             Files.writeString(live.resolve("last.txt"), "just before the stop");
         }
 
-        Path newDisk = Files.createDirectories(temp.resolve("disk/lost+found")).getParent();
-        Calx.Result clean = Calx.run("restore", archive, newDisk, "--key", key);
-        assertThat(clean.out()).as(clean.err()).contains("ends in a clean stop");
-        assertThat(clean.err()).doesNotContain("revoke-all");
-        assertThat(newDisk.resolve("last.txt")).exists();
-
+        assertEndsInACleanStop(archive, key);
         assertThat(Calx.run("restore", archive, copy, "--key", key, "--at", "2020-01-01T00:00Z")
                         .err())
                 .contains("no such point", "timeline");
@@ -86,6 +81,14 @@ class ArchiveTest {
         }
         assertThat(Calx.run("backup", "verify", archive, "--key", key).err())
                 .contains("lacks the point before", "--at");
+    }
+
+    private void assertEndsInACleanStop(Path archive, Path key) throws IOException {
+        Path newDisk = Files.createDirectories(temp.resolve("disk/lost+found")).getParent();
+        Calx.Result clean = Calx.run("restore", archive, newDisk, "--key", key);
+        assertThat(clean.out()).as(clean.err()).contains("ends in a clean stop");
+        assertThat(clean.err()).doesNotContain("revoke-all");
+        assertThat(newDisk.resolve("last.txt")).exists();
     }
 
     private static void awaitPoint(Path venue) {

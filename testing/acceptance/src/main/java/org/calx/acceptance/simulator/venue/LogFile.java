@@ -1,11 +1,11 @@
 package org.calx.acceptance.simulator.venue;
 
-import io.aeron.cluster.RecordingLog;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,6 +16,7 @@ import org.agrona.IoUtil;
 import org.calx.acceptance.simulator.venue.SimulatedNode.Entry;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.wire.EventDecoder;
+import org.calx.cluster.LogEnd;
 import org.calx.cluster.LoggedCommand;
 import org.calx.cluster.NodeExtent;
 import org.calx.cluster.ReplicatedExchange;
@@ -27,6 +28,9 @@ final class LogFile {
 
     /** It names no file, so that the log's end is read from the term. */
     private static final long RECORDING_ID = 1;
+
+    private static final int TERM_BYTES = 64;
+    private static final int TERM_TIME_OFFSET = 32;
 
     private final List<Entry> entries;
     private final EventDecoder decoder = new EventDecoder();
@@ -53,13 +57,23 @@ final class LogFile {
             Files.createFile(cluster.resolve("node-state.dat"));
             Files.createFile(Files.createDirectory(nodeData.resolve("archive")).resolve("archive.catalog"));
             Files.write(nodeData.resolve(SEGMENT), bytes.toByteArray());
-            try (RecordingLog terms = new RecordingLog(cluster.toFile(), true)) {
-                terms.appendTerm(RECORDING_ID, 0, 0, entries.getLast().timeNs());
+            Files.write(cluster.resolve("recording.log"), term(entries.getLast().timeNs()));
+            if (LogEnd.time(nodeData).isEmpty()) {
+                throw new IllegalStateException("the format of recording.log has changed");
             }
             return new NodeExtent.Segment(SEGMENT, bytes.size(), bytes.size());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns a list of terms in the real node's format, from which a restore learns when the log ends. */
+    private static byte[] term(long timeNs) {
+        return ByteBuffer.allocate(TERM_BYTES)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putLong(RECORDING_ID)
+                .putLong(TERM_TIME_OFFSET, timeNs)
+                .array();
     }
 
     static List<Entry> read(Path nodeData) {
