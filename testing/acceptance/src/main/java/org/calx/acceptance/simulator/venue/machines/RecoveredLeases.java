@@ -16,6 +16,7 @@ import org.calx.grid.internal.money.GridEntryType;
 import org.calx.grid.state.Lease;
 import org.calx.service.internal.journal.Leg;
 import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.internal.recovery.EntryNote;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;
 import tools.jackson.databind.JsonNode;
@@ -47,7 +48,8 @@ final class RecoveredLeases implements Check {
                 .filter(entry -> JournalFeed.GRID.equals(service)
                         && GridEntryType.USAGE.word().equals(entry.type()))
                 .forEach(entry -> entry.legs().stream()
-                        .filter(leg -> leg.kind() == Leg.Kind.PAYMENT)
+                        .filter(leg -> leg.kind() == Leg.Kind.PAYMENT
+                                && leg.from().accountId() != leg.to().accountId())
                         .forEach(leg -> paidMicros.merge(entry.deal().number(), leg.micros(), Long::sum)));
     }
 
@@ -64,13 +66,7 @@ final class RecoveredLeases implements Check {
     }
 
     private void settle(Lease lease) {
-        Stream<JsonNode> legs = recover("--entries", "grid/lease/" + lease.id)
-                .path("entries")
-                .valueStream()
-                .filter(Rows.where("type", GridEntryType.USAGE.word()))
-                .flatMap(entry -> entry.get("legs").valueStream());
-        long listedMicros =
-                Rows.sum(legs, "amount").movePointRight(MICRO_DIGITS).longValueExact();
+        long listedMicros = listedMicros(lease, GridEntryType.USAGE.word());
         scene.world.tally().judged(CHECK);
         if (listedMicros != paidMicros.get(lease.id)) {
             scene.violate(
@@ -90,6 +86,7 @@ final class RecoveredLeases implements Check {
 
     /** A transfer whose payer lacks the cash is given up. */
     private void transfer(JsonNode usage, Lease lease, long micros) {
+        long beforeMicros = listedMicros(lease, EntryNote.CORRECTION);
         for (JsonNode item : recover(
                 "--correct",
                 usage.get("item").asString(),
@@ -102,11 +99,30 @@ final class RecoveredLeases implements Check {
             scene.world.note("the operator corrects: " + item);
             if (Rows.where("state", "closed").test(item)) {
                 scene.world.tally().judged("correcting-transfer");
+                long movedMicros = listedMicros(lease, EntryNote.CORRECTION) - beforeMicros;
+                if (movedMicros != micros) {
+                    scene.violate(
+                            Promise.MONEY_IS_EXPLAINED,
+                            "correcting-transfer",
+                            "lease " + lease.id,
+                            "is corrected by %d micros instead of %d".formatted(movedMicros, micros));
+                }
                 scene.world.check(check -> check.onCorrection(JournalFeed.GRID, lease.accountId, lease.seller, micros));
             } else {
                 recover("--dismiss", item.get("item").asString(), "--reason", "the buyer cannot pay");
             }
         }
+    }
+
+    /** Returns what a lease's entries of one type have paid to others than the payer. */
+    private long listedMicros(Lease lease, String type) {
+        Stream<JsonNode> legs = recover("--entries", "grid/lease/" + lease.id)
+                .path("entries")
+                .valueStream()
+                .filter(Rows.where("type", type))
+                .flatMap(entry -> entry.get("legs").valueStream())
+                .filter(leg -> !leg.at("/source/account_id").equals(leg.at("/target/account_id")));
+        return Rows.sum(legs, "amount").movePointRight(MICRO_DIGITS).longValueExact();
     }
 
     private JsonNode recover(Object... arguments) {
