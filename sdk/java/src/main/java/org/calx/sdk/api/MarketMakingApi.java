@@ -33,7 +33,7 @@ public final class MarketMakingApi {
         return Request.of("private/mass_quote", MassQuoteResult.class).with("mmp_group", mmpGroup);
     }
 
-    /** Cancels quotes, and any other orders in an MMP group. Optional: instrument_name, kind, currency. */
+    /** Cancels quotes, and any other orders in an MMP group. Optional: instrument_name, kind, currency, mmp_group. */
     public static Request<Long> cancelQuotes(String cancelType) {
         return Request.of("private/cancel_quotes", Long.class).with("cancel_type", cancelType);
     }

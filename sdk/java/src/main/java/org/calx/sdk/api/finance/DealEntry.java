@@ -11,4 +11,5 @@ public record DealEntry(
         Long toS,
         long quantity,
         String currency,
-        List<EntryLeg> legs) {}
+        List<EntryLeg> legs,
+        String lost) {}
