@@ -13,6 +13,7 @@
   </properties>
   <dependencies>
     <dependency><groupId>org.calx</groupId><artifactId>model</artifactId></dependency>
+    <dependency><groupId>org.calx</groupId><artifactId>table</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>api</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>view</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>service</artifactId></dependency>

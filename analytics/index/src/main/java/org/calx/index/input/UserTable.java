@@ -114,7 +114,8 @@ public final class UserTable {
         }
         row++;
         int width = header().size();
-        if (cells.length == width - 1 && header().getLast().matches("BZN\\|.*|Percent change.*")) {
+        if (cells.length == width - 1
+                && (header().getLast().startsWith("BZN|") || header().getLast().startsWith("Percent"))) {
             // The rows of ENTSO-E's old export lack the last column, and so do the totals of Google's Reports.
             String[] whole = Arrays.copyOf(cells, width);
             whole[width - 1] = "";

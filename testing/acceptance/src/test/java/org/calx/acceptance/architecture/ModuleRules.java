@@ -61,7 +61,7 @@ final class ModuleRules {
             entry("consortium", List.of("model", "table", "api", "view", "service", "supervision")),
             entry("convert", List.of("table", "support")),
             entry("protocols", List.of("model", "support", "connect", "convert", "broker", "kafka")),
-            entry("maker", List.of("model", "pricing", "api", "view", "service", "riskmodels", "connect")),
+            entry("maker", List.of("model", "table", "pricing", "api", "view", "service", "riskmodels", "connect")),
             entry(
                     "broker",
                     List.of(

@@ -84,7 +84,9 @@ final class JavaSurface {
                         && parent.asInternalName().startsWith("org/calx/"))
                 .forEach(parent -> methods.addAll(unimplemented(load(parent.asInternalName()))));
         for (MethodModel method : type.methods()) {
-            if (method.flags().has(AccessFlag.ABSTRACT) && isVisible(method.flags())) {
+            boolean hasDefault =
+                    method.findAttribute(Attributes.annotationDefault()).isPresent();
+            if (method.flags().has(AccessFlag.ABSTRACT) && isVisible(method.flags()) && !hasDefault) {
                 methods.add(signature(method));
             } else {
                 methods.remove(signature(method));
