@@ -1,13 +1,13 @@
 #!/bin/sh
 # Installs from Debian what tests of virtual machines need, and prints the folder for CALX_GUEST_ROOT. Needs root.
-# The kernel and Docker are only unpacked there, so the machine boots as before and starts no daemon.
+# The kernel and Docker are only unpacked there, so the machine boots as before and runs no Docker.
 set -eu
 PATH=$PATH:/usr/sbin
 folder=/var/cache/calx-guest
 if [ ! -e $folder/ready ]; then
   apt-get update
   packages='qemu-system-x86 bubblewrap busybox-static curl e2fsprogs ibverbs-providers ibverbs-utils iproute2 iptables jq kmod
-    openssh-client podman slirp4netns socat systemd xz-utils'
+    openssh-client openssh-server podman slirp4netns socat systemd xz-utils'
   command -v runc || packages="$packages runc"
   # shellcheck disable=SC2086
   DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends $packages

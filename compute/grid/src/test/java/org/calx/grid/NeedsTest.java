@@ -139,6 +139,16 @@ class NeedsTest extends InstanceTestBase {
     }
 
     @Test
+    void aJobThatRequiresAVirtualMachineMayRunDocker() {
+        assertThatThrownBy(() -> rent("vm")).hasMessageContaining("runs no virtual machines");
+        host.features.add(Syncing.VM);
+        host.tick();
+
+        String file = JOB + "needs: vm\nsetup: docker run y";
+        assertThat(call("plan_job", "file", file).has("quote")).isTrue();
+    }
+
+    @Test
     void aLeaseIsNotBilledOnceItsProviderWithdrawsANeed() {
         host.features.add(Syncing.OWN_KERNEL);
         host.tick();

@@ -84,7 +84,7 @@ class VirtualMachineTest {
 
         @Override
         String rightsOverOwnKernel() {
-            return "images-device\nnew-device\ndisks\nmount\nremount\nkernel-settings\ncgroups\n";
+            return "images-device\ndisks\nmount\nremount\nkernel-settings\ncgroups\n";
         }
 
         @Override

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.calx.provider.Disk;
 
-/** What the {@link Sandbox} shows of this machine, as an empty image with volumes. A job without an image runs in it under {@link Gvisor}. */
+/** What the {@link Sandbox} shows of this machine, as an empty image with volumes. A job without an image runs in it on a {@link TenantKernel}. */
 final class HostImage {
     private static final int USER = 1000;
 

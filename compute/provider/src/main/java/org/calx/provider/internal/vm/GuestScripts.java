@@ -96,6 +96,8 @@ public final class GuestScripts {
               printf %%-8s $# 1<>/processes
               if [ $# -gt 1 ] && [ -z "$stopped" ] && [ -e /machine/stop ]; then
                 runc kill --all job TERM && stopped=yes
+                # The host kills a guest whose job does not end in time.
+                busybox sync
               fi
               busybox sleep 1
             done
