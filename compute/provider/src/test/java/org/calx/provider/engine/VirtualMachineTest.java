@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class VirtualMachineTest {
     /** Turns virtual machines on, and returns tools that find their kernel. */
-    static Tools useGuests(Tools tools, Path agentFolder) {
+    private static Tools useGuests(Tools tools, Path agentFolder) {
         assumeTrue(Machine.isRoot() && tools.find("apt-get").isPresent(), "needs root on Debian");
         Tools patient = new Tools(tools.environment(), Duration.ofMinutes(10));
         String root = patient.run(

@@ -150,9 +150,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
             }
         });
         installProbe(run).ifPresent(java -> volumes.add(java + ":" + CudaProbe.JAVA_HOME + ":ro"));
-        List<String> arguments =
-                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", first + "exec \"$@\" 2>&1", "sh"));
-        arguments.addAll(program);
+        List<String> arguments = shellArguments(first, program);
         Containers.Start start =
                 new Containers.Start(layer.root(), volumes, variables(compatibility, gpus, units), arguments);
         run.expectContainer();
@@ -162,6 +160,14 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         return hasOwnKernel()
                 ? Gvisor.run(run, layer, image, limits, start)
                 : containers.run(run, image, limits, start);
+    }
+
+    /** The arguments of a container's shell, which runs a script and then a program. */
+    private static List<String> shellArguments(String first, List<String> program) {
+        List<String> arguments =
+                new ArrayList<>(List.of(ImageAdditions.ENTER, "/bin/sh", "-c", first + "exec \"$@\" 2>&1", "sh"));
+        arguments.addAll(program);
+        return arguments;
     }
 
     private List<String> variables(Optional<String> compatibility, GpuAccess gpus, List<Integer> units) {
