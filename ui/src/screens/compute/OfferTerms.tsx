@@ -1,5 +1,6 @@
 import { Ask, Body, Facts, List, Note, Panel, ServerText, usePolled } from '../../kit';
 import { useTranslated } from '../../sections/section';
+import { useChallenges, type Challenge } from '../shared/useChallenges';
 import { useDateAfter } from '../shared/useFormDefaults';
 import { inRegion } from './inRegion';
 import { OFFER_TEXTS } from './offerTexts';
@@ -27,6 +28,7 @@ interface NodeOffer {
   end_s?: number;
   units: number;
   attested_gpus: number;
+  challenge?: Challenge;
   disk_gb: number;
   disks_until_s?: number;
 }
@@ -47,6 +49,7 @@ interface Listing {
   model: string;
   units: number;
   attested_gpus: number;
+  challenge?: Challenge;
   end_s?: number;
   maintenance: Maintenance[];
 }
@@ -63,6 +66,7 @@ const dated = (timeS: number) =>
 export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency: string }) {
   const { t, call, span, mayProvide } = useGrid();
   const o = useTranslated(OFFER_TEXTS);
+  const challenges = useChallenges();
   const { cluster_id } = cluster;
   const { value, error } = usePolled<ClusterOffer>('private/grid.get_cluster_offer', { cluster_id });
   const state = ({ listed, end_s }: { listed: boolean; end_s?: number }) => {
@@ -105,6 +109,7 @@ export function ClusterTerms({ cluster, currency }: { cluster: Cluster; currency
               ),
           },
           { key: 'attested', head: o.attested, cell: (node) => `${node.attested_gpus} / ${node.units}` },
+          { key: 'challenge', head: challenges.head, cell: (node) => challenges.show(node.units, [node]) },
           { key: 'disks', head: o.disks, cell: (node) => `${node.disk_gb} GB` },
           { key: 'up', head: o.upUntil, cell: ({ disks_until_s: endS }) => endS !== undefined && dated(endS) },
         ]}
@@ -237,9 +242,13 @@ function AnnounceDialog({ clusterId, currency }: { clusterId: number; currency: 
 export function ListingsPanel({ model }: { model: string }) {
   const { t, span } = useGrid();
   const o = useTranslated(OFFER_TEXTS);
+  const challenges = useChallenges();
   const all = usePolled<Listing[]>('public/grid.get_listings', {}, SLOW_MS).value ?? [];
   const rows = all.filter((row) => row.model === model).map((row, place) => ({ ...row, place }));
-  if (!rows.some((row) => row.attested_gpus > 0 || row.end_s !== undefined || row.maintenance.length > 0)) return null;
+  if (
+    !rows.some((row) => row.attested_gpus > 0 || row.challenge || row.end_s !== undefined || row.maintenance.length > 0)
+  )
+    return null;
   return (
     <List<Listing & { place: number }>
       title={o.terms}
@@ -249,6 +258,7 @@ export function ListingsPanel({ model }: { model: string }) {
       columns={[
         { key: 'provider', head: t.cluster, start: true, cell: (row) => inRegion(row.provider, row.region) },
         { key: 'attested', head: o.attested, cell: (row) => `${row.attested_gpus} / ${row.units}` },
+        { key: 'challenge', head: challenges.head, cell: (row) => challenges.show(row.units, [row]) },
         { key: 'ends', head: o.ends, cell: ({ end_s }) => end_s !== undefined && dated(end_s) },
         { key: 'maintenance', head: o.maintenance, start: true, cell: (row) => row.maintenance.map(span).join(', ') },
       ]}

@@ -1,4 +1,5 @@
 import { Ask, ServerText, Time, usePolled } from '../../kit';
+import { useChallenges, type Challenge } from '../../screens/shared/useChallenges';
 import { useSettings } from '../../services/context';
 import { useVisitor } from '../useVisitor';
 import { LedgerState, type LedgerRecord } from './Ledger';
@@ -86,6 +87,14 @@ export function Titles() {
   const { roles } = useVisitor();
   const isProvider = roles.includes('provider');
   const records = usePolled<LedgerRecord[]>('private/finance.get_title_records').value ?? [];
+  const challenges = useChallenges();
+  const proofs =
+    usePolled<{ title_id: number; challenge?: Challenge }[]>('private/finance.get_attested_titles').value ?? [];
+  const challenge = ({ title_id, gpus }: Title) =>
+    challenges.show(
+      gpus,
+      proofs.filter((each) => each.title_id === title_id),
+    );
   const ledger = ({ title_id }: Title) => {
     const record = records.find(({ id }) => id === title_id);
     return record && <LedgerState record={record} />;
@@ -116,6 +125,7 @@ export function Titles() {
         gpus: (row) => `${row.gpus} × ${row.model}${row.simulated ? ` (${t.simulated})` : ''}`,
         grade: (row) => row.grade.toUpperCase(),
         pledged: ({ loan_id: id }) => id && <a href={`#finance/loans/${id}`}>{`${t.loan} ${id}`}</a>,
+        ...(proofs.some((each) => each.challenge) && { challenge }),
         ...(records.length > 0 && { ledger }),
       }}
       rowActions={records.length > 0 && roles.includes('withdraw') ? retire : undefined}

@@ -1,5 +1,6 @@
 import { Chart, Columns, Empty, Facts, Loaded, Money, Page, Panel, Stack, Stats, Time, usePolled } from '../../kit';
 import { EntriesButton } from '../../screens/journal/EntriesButton';
+import { useChallenges, type Challenge } from '../../screens/shared/useChallenges';
 import { Claims } from './Claims';
 import css from './finance.module.css';
 import { PledgedLeases } from './Leasing';
@@ -247,10 +248,12 @@ function Schedule({ schedule }: Pick<Payoff, 'schedule'>) {
 /** The borrower chooses the life and the running cost, and they decide the collateral's value, so lenders see them. */
 function Terms({ loan }: { loan: Loan }) {
   const { t, money, percent } = useFinance();
+  const challenges = useChallenges();
   const { terms, pool_id } = loan;
   const titles =
-    usePolled<{ gpus: number; attested_gpus: number }[]>('private/finance.get_attested_titles', { loan_id: loan.id })
-      .value ?? [];
+    usePolled<{ gpus: number; attested_gpus: number; challenge?: Challenge }[]>('private/finance.get_attested_titles', {
+      loan_id: loan.id,
+    }).value ?? [];
   const count = (key: 'gpus' | 'attested_gpus') => titles.reduce((sum, title) => sum + title[key], 0);
   return (
     <Panel title={t.terms}>
@@ -264,6 +267,7 @@ function Terms({ loan }: { loan: Loan }) {
           [t.graceDays, terms.grace_days],
           [t.grade, loan.grades.join(', ').toUpperCase()],
           [t.attested, titles.length > 0 && `${count('attested_gpus')} / ${count('gpus')}`],
+          [challenges.head, titles.length > 0 && challenges.show(count('gpus'), titles)],
           [t.life, terms.life_months],
           [t.runningCost, terms.running_cost],
           [t.borrower, loan.borrower],

@@ -98,6 +98,7 @@ const BOTH = {
   titles: ['Your titles', '我的产权'],
   register: ['Register graded GPUs', '登记已评级的 GPU'],
   grade: ['Grade', '等级'],
+  challenge: ['Last challenge', '最近算力抽检'],
   attested: ['Attested GPUs', '已证明身份的 GPU'],
   ledger: ['Consortium ledger', '联盟账本'],
   lien: ['Lien on the consortium’s ledger', '联盟账本上的质权'],

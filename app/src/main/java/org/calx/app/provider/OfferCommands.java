@@ -207,6 +207,13 @@ final class OfferCommands {
                         + (node.attestedGpus() == 0
                                 ? ""
                                 : "; " + node.attestedGpus() + " of " + node.units() + " GPUs attested")
+                        + node.challenge()
+                                .map(last -> "; challenged at " + Instant.ofEpochSecond(last.timeS()) + ": "
+                                        + last.provedUnits() + " proved, " + last.failedUnits() + " failed")
+                                .orElse("")
+                        + node.missingPatches()
+                                .map(patches -> "; class C until it has " + String.join(", ", patches))
+                                .orElse("")
                         + node.gpus().orElse(List.of()).stream()
                                 .map(OfferCommands::describe)
                                 .collect(Collectors.joining())));

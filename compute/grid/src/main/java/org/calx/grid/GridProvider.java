@@ -13,7 +13,9 @@ import org.calx.grid.internal.card.CardSettings;
 import org.calx.grid.internal.methods.GridMethods;
 import org.calx.grid.internal.methods.InstanceMethods;
 import org.calx.grid.internal.methods.UsageProofMethods;
+import org.calx.grid.internal.providers.Challenges;
 import org.calx.grid.internal.providers.GpuVerifier;
+import org.calx.grid.internal.providers.GradeRules;
 import org.calx.grid.internal.recovery.UnclaimedDesk;
 import org.calx.grid.internal.relay.Relay;
 import org.calx.grid.internal.relay.RelaySettings;
@@ -156,6 +158,7 @@ public final class GridProvider implements ServiceProvider {
                 tunnels -> new Relay(RelaySettings.of(config), tickets.passes(), tunnels::claim));
         service.cardDesk = CardDesk.of(grid, CardSettings.read(config), clock);
         service.unclaimedDesk = new UnclaimedDesk(grid, service.cardDesk.cards(), files.unclaimed());
+        service.challenges = new Challenges(grid, grid.clock, grid.nodes, grid.tenancies, GradeRules.read(config));
         routeData(service, api, files);
         GridMethods.declare(service, api, config);
         return service;
@@ -193,6 +196,7 @@ public final class GridProvider implements ServiceProvider {
         RelaySettings.of(config);
         InstanceMethods.storagePriceMicros(config, Settings.of(config));
         Templates.of(config);
+        GradeRules.read(config);
         config.yes("index-floors", true);
         config.yes("firm-leases", false);
         config.yes(UsageProofMethods.KEY, false);

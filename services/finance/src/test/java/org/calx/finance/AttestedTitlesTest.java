@@ -6,11 +6,13 @@ import static org.calx.finance.Venue.LENDER;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.calx.finance.api.Collateral.MachineState;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.credit.Machines;
 import org.calx.finance.internal.service.FinanceService;
+import org.calx.service.internal.facts.ComputeFacts.LastChallenge;
 import org.junit.jupiter.api.Test;
 
 class AttestedTitlesTest extends VenueTestBase {
@@ -33,6 +35,30 @@ class AttestedTitlesTest extends VenueTestBase {
                 .path(0)
                 .path(field)
                 .asInt();
+    }
+
+    @Test
+    void aLenderSeesFailedChallengesAndIsNotifiedOnceOfTheLostGrade() {
+        venue.enrol(1);
+        venue.lend("");
+        venue.isGridReachable = false;
+        Machines.Node node = new Machines.Node(
+                1, BORROWER, "H100", true, MachineState.WORKING, "A", venue.nowS, Long.MAX_VALUE, titled());
+        for (int failures = 1; failures <= 3; failures++) {
+            LastChallenge last = new LastChallenge(0, 8, venue.nowS + failures, failures > 1);
+            ((FinanceService) venue.finance.service).transact(books -> {
+                new Machines(books, List.of(node)).followChallenges(Map.of(1L, last));
+                return null;
+            });
+            List<String> notices = venue.finance.runtime.transact(
+                    sql -> sql.query("SELECT * FROM calx_notice WHERE account = ?", row -> row.getString(4), LENDER));
+
+            assertThat(notices).filteredOn(text -> text.contains("grade_lost")).hasSize(failures > 1 ? 1 : 0);
+            assertThat(venue.call(LENDER, "get_attested_titles", Venue.json("{'loan_id': 1}"))
+                            .at("/0/challenge/failed_units")
+                            .asInt())
+                    .isEqualTo(8);
+        }
     }
 
     @Test

@@ -68,7 +68,7 @@ public record GradeChecks(Grid grid, Jobs jobs) {
                 });
     }
 
-    /** Compares the output of a check that has ended with its nodes' grades, and puts the verdict into its message. */
+    /** Compares the output of a check that has ended with its nodes' grades, and puts the verdict into its message. A challenge follows. */
     void judge(Job job) {
         Lease lease = grid.leases.get(job.leaseId);
         Map<String, String> results = new HashMap<>();
@@ -77,6 +77,7 @@ public record GradeChecks(Grid grid, Jobs jobs) {
                 .forEach(line -> results.put(line.group(1), line.group(2)));
         List<String> verdicts = new ArrayList<>();
         for (Placement placement : lease.current(grid.nowS())) {
+            placement.node.proofs.checkedLeaseId = lease.id;
             String figures = results.get(placement.nodeName);
             Optional<String> shortfall = Optional.ofNullable(figures).flatMap(text -> shortfall(placement, text));
             shortfall.ifPresent(reason -> {

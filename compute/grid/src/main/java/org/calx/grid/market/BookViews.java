@@ -111,7 +111,7 @@ public record BookViews(Grid grid, Matcher matcher, LeaseBook book) {
     private Stream<BookLevel> levels(Order automatic, List<Placement> free) {
         return free.stream()
                 .collect(Collectors.groupingBy(
-                        placement -> placement.node.spec.grade().gradeClass(), TreeMap::new, Collectors.toList()))
+                        placement -> placement.node.gradeClass(), TreeMap::new, Collectors.toList()))
                 .entrySet()
                 .stream()
                 .map(grade -> level(

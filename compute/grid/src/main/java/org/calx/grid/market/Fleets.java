@@ -82,7 +82,7 @@ public final class Fleets {
                 node.spec.model(),
                 node.spec.units(),
                 node.bookedUnits(grid.nowS(), false),
-                node.spec.grade().gradeClass(),
+                node.gradeClass(),
                 node.gradeExpiresS(),
                 node.silent ? NodeState.FAILED : node.state,
                 health.reason().map(Texts::line),

@@ -88,16 +88,16 @@ public final class Offers {
         long priceMicros = pricing.priceMicros(cluster, model, Tier.STANDARD);
         cluster.pool(model).nodes.stream()
                 .filter(node -> node.isSellable(GradeClass.C, grid.clock) && node.isListed(nowS + 1))
-                .sorted(Comparator.comparing(node -> node.spec.grade().gradeClass()))
+                .sorted(Comparator.comparing(node -> node.gradeClass()))
                 .collect(Collectors.groupingBy(
-                        node -> List.of(node.spec.grade().gradeClass(), Platforms.of(node)),
+                        node -> List.of(node.gradeClass(), Platforms.of(node)),
                         LinkedHashMap::new,
                         Collectors.toList()))
                 .forEach((_, nodes) -> offers.add(sized(
                         nodes,
                         new Offer(
                                 model,
-                                nodes.getFirst().spec.grade().gradeClass(),
+                                nodes.getFirst().gradeClass(),
                                 standardUnits(nodes),
                                 cluster.region,
                                 cluster.name,

@@ -57,7 +57,7 @@ record OwnMatcher(Grid grid, Matcher matcher, OwnHours hours) {
         Map<Long, List<Node>> byCluster = hours.nodes(want.model(), want.fromS())
                 .filter(node -> want.accepts(node.cluster)
                         && want.minShare().isMetBy(node)
-                        && node.spec.grade().gradeClass().compareTo(want.grade()) <= 0
+                        && node.gradeClass().compareTo(want.grade()) <= 0
                         && among.test(node))
                 .collect(Collectors.groupingBy(node -> node.clusterId, TreeMap::new, Collectors.toList()));
         return byCluster.values().stream()

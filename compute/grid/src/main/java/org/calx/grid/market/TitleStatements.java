@@ -55,7 +55,7 @@ public record TitleStatements(Grid grid) {
                         && node.gradeExpiresS() > grid.realS())
                 .map(node -> new GradedNode(
                         node.spec.model(),
-                        node.spec.grade().gradeClass().name(),
+                        node.gradeClass().name(),
                         node.gradeExpiresS(),
                         node.spec.uuids(),
                         node.cluster.simulated,

@@ -150,6 +150,11 @@ public final class Node extends Document {
         return isSellable(minGrade, clock.nowS(), clock.realS());
     }
 
+    /** Its measured class, or C while it lacks a patch. Internal: not a supported API. */
+    public GradeClass gradeClass() {
+        return proofs.missingPatches.isEmpty() ? spec.grade().gradeClass() : GradeClass.C;
+    }
+
     /** When its grade expires, in real time. */
     public long gradeExpiresS() {
         return spec.grade().expiresS() + gradeShiftS;
@@ -160,11 +165,12 @@ public final class Node extends Document {
         return !isDown()
                 && !mixedOwners
                 && !isVoided()
+                && !proofs.hasLostGrade
                 && !reclaimed
                 && state != NodeState.DRAINING
                 && twin.state(nowS) != NodeTwin.State.DEGRADED
                 && (gradeExpiresS() > realS || hasWorkload(nowS))
-                && spec.grade().gradeClass().compareTo(minGrade) <= 0;
+                && gradeClass().compareTo(minGrade) <= 0;
     }
 
     /** Only an idle node can be measured, so a busy one keeps its grade. */

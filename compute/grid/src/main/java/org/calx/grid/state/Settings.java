@@ -62,6 +62,8 @@ public record Settings(
             "default-image",
             "default-gpu-image",
             "attestation-roots",
+            "challenge-penalties",
+            "patch-levels",
             "files-folder",
             "files-limit-gib",
             "relay-address",

@@ -34,6 +34,7 @@ public final class RunningAgent implements AutoCloseable {
     private final ProofSchedule proofs;
     private final CountDownLatch stop = new CountDownLatch(1);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private Optional<ChallengeResponder> responder = Optional.empty();
 
     RunningAgent(Provider provider, Membership membership, Engine engine, Engine trials, boolean vacate) {
         proofs = new ProofSchedule(new Proofs(provider.tools(), trials, provider.folder()));
@@ -75,6 +76,11 @@ public final class RunningAgent implements AutoCloseable {
                 .map(Attester::start);
         Thread heartbeats =
                 agent.nodes().heartbeats().start(link, membership.joined().heartbeatS());
+        // An agent that vacates, such as the demo's, is a guest on a machine with other work.
+        if (!vacate && engine instanceof LocalEngine local) {
+            responder = Optional.of(new ChallengeResponder(link, provider.tools(), folder, site, local));
+            responder.get().start();
+        }
         try (agent;
                 proofs;
                 RelayLink relay = new RelayLink(membership.url(), link, engine, session -> {
@@ -85,6 +91,7 @@ public final class RunningAgent implements AutoCloseable {
         } finally {
             attester.ifPresent(Thread::interrupt);
             heartbeats.interrupt();
+            responder.ifPresent(ChallengeResponder::close);
         }
     }
 
@@ -111,7 +118,7 @@ public final class RunningAgent implements AutoCloseable {
                 agent.forgetFeatures();
             }
             hadFault = hasFault;
-            boolean areGpusBusy = agent.nodes().care().isBusy();
+            boolean areGpusBusy = isBusy(agent);
             agent.setUnproven(hasFault || areGpusBusy ? proofs.lastFailed() : proofs.unproven(agent.isIdle()));
             if (agent.isIdle()
                     && !areGpusBusy
@@ -127,12 +134,10 @@ public final class RunningAgent implements AutoCloseable {
             }
             synchronized (engineLock) {
                 agent.cycle();
+                responder.ifPresent(each -> each.follow(agent.nodes()));
                 relay.follow(agent.reachable());
             }
-            if (agent.isIdle()
-                    && !hasFault
-                    && !agent.nodes().care().isBusy()
-                    && Environment.nanoTime() - renewalNs >= 0) {
+            if (agent.isIdle() && !hasFault && !isBusy(agent) && Environment.nanoTime() - renewalNs >= 0) {
                 renewalNs = Environment.nanoTime() + RENEWAL_NS;
                 measure(agent, () -> provider.renewGrade(site));
             }
@@ -142,6 +147,11 @@ public final class RunningAgent implements AutoCloseable {
             agent.vacate();
             Waits.sleep(SHORT_PAUSE_MS);
         }
+    }
+
+    private boolean isBusy(Agent agent) {
+        return agent.nodes().care().isBusy()
+                || responder.filter(ChallengeResponder::isBusy).isPresent();
     }
 
     private void measure(Agent agent, Runnable measurement) {

@@ -58,6 +58,11 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
         return folder.resolve("whole-cores");
     }
 
+    /** The sold cores of a lease, or for 0 those of none. */
+    List<Integer> coresOf(Tools tools, Path folder, long leaseId) {
+        return machine(tools, folder).leasedCores(folder.resolve("leases"), leaseId);
+    }
+
     private Machine machine(Tools tools, Path folder) {
         Machine machine = new GpuChoice(tools, folder).machine(cores);
         return Files.exists(Membership.file(folder)) && !Files.exists(wholeCores(folder))

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.concurrent.Phaser;
 import java.util.stream.IntStream;
+import org.calx.grid.protocol.internal.challenge.MatrixProduct;
 
 /** Measures cores in plain Java. Each figure is the best repetition, so a busy moment does not lower it; each result is checked. */
 public final class CpuBenchmark {
@@ -34,29 +35,11 @@ public final class CpuBenchmark {
         }
         long bestNs = bestNs(duration, () -> {
             for (int row = 0; row < ORDER; row++) {
-                multiplyRow(left[row], right, product[row]);
+                MatrixProduct.multiplyRow(left[row], right, product[row]);
             }
         });
         verify(product[3][7] == 3 * 2 * ORDER, "matrix product");
         return 2.0 * ORDER * ORDER * ORDER / bestNs / 1000;
-    }
-
-    /** Four rows at a time, in a loop that the compiler vectorises. */
-    private static void multiplyRow(float[] left, float[][] right, float[] sums) {
-        Arrays.fill(sums, 0);
-        for (int k = 0; k < ORDER; k += 4) {
-            float[] r0 = right[k];
-            float[] r1 = right[k + 1];
-            float[] r2 = right[k + 2];
-            float[] r3 = right[k + 3];
-            float l0 = left[k];
-            float l1 = left[k + 1];
-            float l2 = left[k + 2];
-            float l3 = left[k + 3];
-            for (int column = 0; column < sums.length; column++) {
-                sums[column] += l0 * r0[column] + l1 * r1[column] + l2 * r2[column] + l3 * r3[column];
-            }
-        }
     }
 
     private static double copyGbps(Duration duration) {

@@ -86,6 +86,13 @@ public record Covenants(Books books, Facility loan) {
         }
     }
 
+    /** Notifies the lender, once for each round of challenges, that pledged GPUs have lost their grade. */
+    void onGradeLost(long challengeS) {
+        if (loan.counterparty != 0) {
+            send(loan.counterparty, "challenge " + challengeS, notice("grade_lost"));
+        }
+    }
+
     /** Tests the loan-to-value covenants that apply and are not waived. A claim changes no other ratio. */
     private void testValue() {
         if (loan.state != LoanState.ACTIVE || books.isFrozen(loan)) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.calx.finance.api.Collateral.MachineState;
 import org.calx.finance.state.Books;
+import org.calx.service.internal.facts.ComputeFacts.LastChallenge;
 
 /** Brings titles up to date with the compute market's nodes, which it matches by their GPUs' UUIDs. */
 public final class Machines {
@@ -80,6 +81,35 @@ public final class Machines {
     public void follow(long realS) {
         nodes.forEach(this::adoptReplacements);
         titles.forEach(title -> update(title, realS));
+    }
+
+    /** Takes the last challenges by node, and notifies the lenders of titles that have lost their grade. Internal: not a supported API. */
+    public void followChallenges(Map<Long, LastChallenge> byNode) {
+        for (Title title : titles) {
+            boolean hadLostGrade = title.challenge != null && title.challenge.hasLostGrade();
+            title.challenge = title.uuids.stream()
+                    .map(nodeOf::get)
+                    .filter(node -> node != null && isHome(title, node) && byNode.containsKey(node.id))
+                    .distinct()
+                    .map(node -> share(title, node, byNode.get(node.id)))
+                    .reduce((one, other) -> new LastChallenge(
+                            one.provedUnits() + other.provedUnits(),
+                            one.failedUnits() + other.failedUnits(),
+                            Math.min(one.timeS(), other.timeS()),
+                            one.hasLostGrade() || other.hasLostGrade()))
+                    .orElse(null);
+            if (!hadLostGrade && title.challenge != null && title.challenge.hasLostGrade()) {
+                books.find(Facility.class, title.loanId)
+                        .ifPresent(loan -> new Covenants(books, loan).onGradeLost(title.challenge.timeS()));
+            }
+        }
+    }
+
+    /** A challenge does not show which GPUs answered, so a title gets the worst share of its node's result. */
+    private static LastChallenge share(Title title, Node node, LastChallenge result) {
+        int own = (int) node.uuids.stream().filter(title.uuids::contains).count();
+        int proved = Math.clamp(result.provedUnits() - (node.uuids.size() - own), 0, own);
+        return new LastChallenge(proved, Math.min(own, result.failedUnits()), result.timeS(), result.hasLostGrade());
     }
 
     /**

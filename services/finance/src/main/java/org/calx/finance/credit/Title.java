@@ -10,6 +10,7 @@ import org.calx.finance.api.Collateral.MachineState;
 import org.calx.finance.api.Collateral.MachineView;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.state.Document;
+import org.calx.service.internal.facts.ComputeFacts.LastChallenge;
 
 /** The ownership of one graded node's GPUs. */
 public final class Title extends Document {
@@ -62,6 +63,9 @@ public final class Title extends Document {
 
     /** How many of its GPUs have proved their identity within the last hour. */
     public int attestedGpus;
+
+    /** Null if its machines have had no challenge. Internal: not a supported API. */
+    public LastChallenge challenge;
 
     /** The owners since the consortium's ledger last agreed, from whom the venue may transfer it there. */
     public TreeSet<Integer> unrecordedOwners = new TreeSet<>();

@@ -90,6 +90,12 @@ final class ContractTexts {
     }
 
     static Text ofLoan(String state) {
+        if ("grade_lost".equals(state)) {
+            return new Text(
+                    DEFAULTS,
+                    "Loan {id}: its GPUs have lost their grade\nThey have failed two challenges, and have no value as collateral until they pass one.",
+                    "贷款 {id}：抵押的 GPU 已失去评级\n这些 GPU 两次未通过算力抽检，再次通过之前不计担保品价值。");
+        }
         return "new_claim".equals(state)
                 ? new Text(
                         DEFAULTS,

@@ -4,6 +4,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.calx.grid.protocol.Health.NodeState;
+import org.calx.grid.protocol.internal.challenge.Challenging.ChallengeResult;
 import org.calx.service.method.Field;
 
 /** The messages with which a provider says when its machines are for rent. */
@@ -69,7 +70,13 @@ public final class Availability {
             Optional<Long> disksUntilS,
 
             @Field("The state of each GPU, if its agent reports that and is not silent.")
-            Optional<List<GpuHealth.GpuStatus>> gpus) {}
+            Optional<List<GpuHealth.GpuStatus>> gpus,
+
+            @Field("Its last challenge; absent if it has had none.")
+            Optional<ChallengeResult> challenge,
+
+            @Field("The updates without which it is class C, each as a program and its min version.")
+            Optional<List<String>> missingPatches) {}
 
     /** Whether a cluster and its nodes are for rent. */
     public record ClusterOffer(
@@ -106,7 +113,10 @@ public final class Availability {
             @Field(value = "No lease ends later.", unit = "seconds")
             Optional<Long> endS,
 
-            @Field("The maintenance that is not over.") List<MaintenanceView> maintenance) {}
+            @Field("The maintenance that is not over.") List<MaintenanceView> maintenance,
+
+            @Field("The last challenges of its nodes; absent if they have had none.")
+            Optional<ChallengeResult> challenge) {}
 
     /** Sets the terms of one of the account's clusters. */
     public record SetOffer(

@@ -39,11 +39,11 @@ public record GradeFacts(Table<Cluster> clusters, Providers providers, Map<Strin
                         .map(uuid -> uuid.toLowerCase(Locale.ROOT))
                         .sorted()
                         .toList(),
-                grade.gradeClass().name(),
+                node.gradeClass().name(),
                 grade.tflops().map(BigDecimal::toPlainString),
                 grade.memoryGbps().map(BigDecimal::toPlainString),
                 grade.measuredS() + node.gradeShiftS,
                 node.gradeExpiresS(),
-                voidedS);
+                node.proofs.hasLostGrade ? grade.measuredS() + node.gradeShiftS : voidedS);
     }
 }

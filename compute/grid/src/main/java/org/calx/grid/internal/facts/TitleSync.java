@@ -13,6 +13,7 @@ import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
 import org.calx.grid.state.Table;
 import org.calx.service.internal.facts.ComputeFacts.Condition;
+import org.calx.service.internal.facts.ComputeFacts.LastChallenge;
 import org.calx.service.internal.facts.ComputeFacts.Machine;
 import org.calx.service.internal.facts.ComputeFacts.MachineList;
 import org.calx.service.internal.facts.ComputeFacts.MachineQuery;
@@ -47,11 +48,14 @@ public record TitleSync(Transactions transactions, GridClock clock, Bookings boo
                 node.spec.model(),
                 node.cluster.simulated,
                 node.isDown() ? Condition.DOWN : graded,
-                node.spec.grade().gradeClass().name(),
+                node.gradeClass().name(),
                 node.spec.grade().measuredS() + node.gradeShiftS,
                 node.gradeExpiresS(),
                 node.spec.uuids(),
-                Optional.of(node.proofs.attested(clock.realS())));
+                Optional.of(node.proofs.attested(clock.realS())),
+                Optional.ofNullable(node.proofs.lastChallenge)
+                        .map(last -> new LastChallenge(
+                                last.provedUnits(), last.failedUnits(), last.timeS(), node.proofs.hasLostGrade)));
     }
 
     private void setOwners(List<NodeOwner> owners) {

@@ -39,7 +39,7 @@ public record Match(
 
     public GradeClass grade() {
         return placements.stream()
-                .map(placement -> placement.node.spec.grade().gradeClass())
+                .map(placement -> placement.node.gradeClass())
                 .max(Comparator.naturalOrder())
                 .orElseThrow();
     }

@@ -13,7 +13,9 @@ import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.internal.providers.GpuVerifier;
@@ -24,6 +26,7 @@ import org.calx.grid.protocol.internal.Attesting.GetNonce;
 import org.calx.grid.protocol.internal.Attesting.GpuEvidence;
 import org.calx.grid.protocol.internal.Attesting.GpuUuid;
 import org.calx.grid.protocol.internal.Attesting.Nonce;
+import org.calx.grid.protocol.internal.challenge.Challenging;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Node;
 import org.calx.service.ServiceMethods;
@@ -65,6 +68,40 @@ record AttestationMethods(GridService service, ServiceMethods<Grid> methods, Gpu
                                 "ok")
                         .errors(NOT_FOUND),
                 (_, request) -> forget(request.uuid().toLowerCase(Locale.ROOT)));
+        declareChallenges();
+    }
+
+    private void declareChallenges() {
+        methods.inMemory(
+                command(
+                                "agent_poll_challenge",
+                                PUBLIC,
+                                "Reports a node's software versions, and returns its open challenge.",
+                                new Challenging.PollChallenge(HEX, "gpu-07", Map.of("runc", "1.2.8")),
+                                new Challenging.OpenChallenge(Optional.empty(), 0))
+                        .errors(NOT_AUTHORISED, NOT_FOUND),
+                (_, poll) -> service.challenges.poll(node(poll.secret(), poll.node()), poll.versions()));
+        methods.inMemory(
+                command(
+                                "agent_commit_rows",
+                                PUBLIC,
+                                "Commits to the answer to a challenge, and returns the rows to open.",
+                                new Challenging.CommitRows(HEX, "gpu-07", 81_234, Optional.of(HEX)),
+                                new Challenging.DrawnRows(List.of(7L)))
+                        .errors(NOT_AUTHORISED, NOT_FOUND, WRONG_STATE),
+                (_, commit) -> service.challenges.commit(node(commit.secret(), commit.node()), commit));
+        methods.inMemory(
+                command(
+                                "agent_open_rows",
+                                PUBLIC,
+                                "Opens the drawn rows of an answer, which the venue then checks.",
+                                new Challenging.OpenRows(HEX, "gpu-07", 81_234, List.of()),
+                                "ok")
+                        .errors(NOT_AUTHORISED, NOT_FOUND, WRONG_STATE),
+                (_, rows) -> {
+                    service.challenges.open(node(rows.secret(), rows.node()), rows);
+                    return "ok";
+                });
     }
 
     private Node node(String secret, String name) {

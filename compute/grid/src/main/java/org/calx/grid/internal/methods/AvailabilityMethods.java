@@ -77,7 +77,9 @@ final class AvailabilityMethods {
                     8,
                     20,
                     Optional.of(END_S + InstanceRentals.FETCH_S),
-                    Optional.of(GPUS))));
+                    Optional.of(GPUS),
+                    Optional.empty(),
+                    Optional.empty())));
 
     private static final String GET = "Returns whether a cluster and its nodes are for rent, and if not, why.";
     private static final String SET =
@@ -121,7 +123,7 @@ final class AvailabilityMethods {
                         PUBLIC,
                         "Lists how long machines are on offer, their announced maintenance, and how many GPUs are attested.",
                         new NoParams(),
-                        new Listing("north-1", "DE", "H100", 72, 72, Optional.of(END_S), WINDOWS)),
+                        new Listing("north-1", "DE", "H100", 72, 72, Optional.of(END_S), WINDOWS, Optional.empty())),
                 (_, _) -> listings.all());
         forAccounts();
         forAgents();

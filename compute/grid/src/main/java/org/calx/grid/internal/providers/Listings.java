@@ -29,6 +29,7 @@ import org.calx.grid.protocol.internal.Availability.MaintenanceView;
 import org.calx.grid.protocol.internal.Availability.NodeOffer;
 import org.calx.grid.protocol.internal.Availability.OfferTerms;
 import org.calx.grid.protocol.internal.GpuHealth.NodeGpus;
+import org.calx.grid.protocol.internal.challenge.Challenging.ChallengeResult;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Instance;
@@ -135,7 +136,12 @@ public record Listings(
                 node.proofs.attested(clock.realS()).size(),
                 kept.stream().mapToLong(each -> each.diskGb).sum(),
                 disksUntilS(node, kept),
-                Optional.ofNullable(node.reportedGpus).filter(_ -> !node.silent).map(NodeGpus::gpus));
+                Optional.ofNullable(node.reportedGpus).filter(_ -> !node.silent).map(NodeGpus::gpus),
+                Optional.ofNullable(node.proofs.lastChallenge),
+                Optional.of(node.proofs.missingPatches.entrySet().stream()
+                                .map(patch -> patch.getKey() + " " + patch.getValue())
+                                .toList())
+                        .filter(patches -> !patches.isEmpty()));
     }
 
     /** It covers the disks that are sold, and those that can still be. */
@@ -164,6 +170,8 @@ public record Listings(
             return endS == UNLISTED_S ? "it is unlisted" : "its offer has ended";
         } else if (node.hasMaintenance(clock.nowS(), clock.nowS() + 1)) {
             return "it is under maintenance";
+        } else if (node.proofs.hasLostGrade) {
+            return "it has failed two challenges, and must pass one";
         } else if (node.isVoided() || node.gradeExpiresS() <= clock.realS() && !node.isSellable(GradeClass.C, clock)) {
             return "it has no valid grade";
         } else if (node.mixedOwners || node.reclaimed) {
@@ -206,7 +214,11 @@ public record Listings(
                         .mapToLong(node -> cluster.calendar.endS(node.spec.name()))
                         .max()
                         .orElse(0)),
-                maintenance(cluster));
+                maintenance(cluster),
+                nodes.stream()
+                        .map(node -> node.proofs.lastChallenge)
+                        .filter(Objects::nonNull)
+                        .reduce(ChallengeResult::plus));
     }
 
     private List<MaintenanceView> maintenance(Cluster cluster) {

@@ -1,5 +1,6 @@
 package org.calx.grid.internal.service;
 
+import java.util.List;
 import org.calx.grid.internal.providers.NodeNotices;
 import org.calx.grid.state.Amounts;
 import org.calx.support.internal.due.DueWork;
@@ -47,6 +48,7 @@ final class GridSchedule {
 
     private void everySecond(long nowS) {
         service.registry.doWork();
+        service.challenges.doWork();
         service.defaulters.doWork();
         service.auctions.doWork();
         service.jobs.endOverdue();
@@ -74,6 +76,7 @@ final class GridSchedule {
         service.bookViews.publish(service.depthSubscribers);
         if (hasSkipped || nowS / FILES_EVERY_S != lastS / FILES_EVERY_S) {
             service.carbon.refresh();
+            List.copyOf(service.grid.nodes.open()).forEach(service.challenges::applyRules);
             service.savedFolders.doWork();
             service.indexFeed.doWork();
             service.runways.doWork();

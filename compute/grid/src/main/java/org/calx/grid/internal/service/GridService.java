@@ -23,6 +23,7 @@ import org.calx.grid.internal.accounts.Runways;
 import org.calx.grid.internal.hedging.HedgeRequests;
 import org.calx.grid.internal.money.DealHolds;
 import org.calx.grid.internal.money.RentTax;
+import org.calx.grid.internal.providers.Challenges;
 import org.calx.grid.internal.recovery.OutageDeadlines;
 import org.calx.grid.internal.recovery.UnclaimedDesk;
 import org.calx.grid.internal.relay.Relay;
@@ -131,6 +132,7 @@ public final class GridService
     public final SavedFolders savedFolders;
     public final InstanceWatch instanceWatch;
     public CardDesk cardDesk;
+    public Challenges challenges;
     public UnclaimedDesk unclaimedDesk;
     public final Defaulters defaulters;
     final Lifecycle lifecycle;

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -101,6 +102,15 @@ public record Machine(List<Integer> cores, List<Path> gpus, long memoryMib, int 
                     return minor.find() ? gpus.indexOf(dev.resolve("nvidia" + minor.group(1))) : -1;
                 })
                 .filter(position -> position >= 0);
+    }
+
+    /** The sold cores of one of a folder's leases, or for 0 those of none. Internal: not a supported API. */
+    public List<Integer> leasedCores(Path leases, long leaseId) {
+        Allocations allocations = new Allocations(this, null, leases, Set.of());
+        Set<Long> wanted = leaseId == 0 ? Set.of() : Set.of(leaseId);
+        return cores.stream()
+                .filter(core -> allocations.holders(cores.indexOf(core)).equals(wanted))
+                .toList();
     }
 
     /** Whether this process can become other users. */

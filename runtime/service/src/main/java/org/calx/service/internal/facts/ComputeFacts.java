@@ -53,7 +53,22 @@ public final class ComputeFacts {
             @Field("Its GPUs.") List<String> uuids,
 
             @Field("Those that have proved their identity within the last hour, in small letters.")
-            Optional<List<String>> attested) {}
+            Optional<List<String>> attested,
+
+            @Field("Absent if it has had none.") Optional<LastChallenge> challenge) {}
+
+    /** What the last challenge has proved of a node's GPUs, or of a title's. */
+    public record LastChallenge(
+            @Field("The GPUs that answered correctly and in time.")
+            int provedUnits,
+
+            @Field("Those that were wrong or too slow.") int failedUnits,
+
+            @Field(value = "When it was sent, in real time.", unit = "s")
+            long timeS,
+
+            @Field("Whether repeated failures have cost the grade.")
+            boolean hasLostGrade) {}
 
     /** The compute market's machines. */
     public record MachineList(

@@ -1,7 +1,9 @@
 package org.calx.finance.internal.links;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +13,7 @@ import org.calx.finance.credit.Machines;
 import org.calx.finance.credit.Title;
 import org.calx.finance.state.Books;
 import org.calx.service.Problem;
+import org.calx.service.internal.facts.ComputeFacts.LastChallenge;
 import org.calx.service.internal.facts.ComputeFacts.Machine;
 import org.calx.service.internal.facts.ComputeFacts.MachineList;
 import org.calx.service.internal.facts.ComputeFacts.MachineQuery;
@@ -29,8 +32,7 @@ public final class GridLink {
     private final FactClient<MachineQuery, MachineList> grid;
     private final Set<Integer> custodians;
     private CompletableFuture<Optional<MachineList>> call;
-    private List<Machines.Node> nodes = List.of();
-    private Set<String> attested = Set.of();
+    private List<Machine> nodes = List.of();
     private String digest = "";
 
     /** Unknown until the first answer, so that a restart gives no rent back to a former owner. */
@@ -86,23 +88,22 @@ public final class GridLink {
         if (answer.nodes().isEmpty() && !titlesMayHaveChanged) {
             return;
         }
-        List<Machines.Node> latest = answer.nodes()
-                .map(all -> all.stream().map(GridLink::node).toList())
-                .orElse(nodes);
-        Set<String> proven = answer.nodes()
-                .map(all -> all.stream()
-                        .flatMap(node -> node.attested().orElse(List.of()).stream())
-                        .collect(Collectors.toSet()))
-                .orElse(attested);
+        List<Machine> latest = answer.nodes().orElse(nodes);
+        Set<String> proven = latest.stream()
+                .flatMap(node -> node.attested().orElse(List.of()).stream())
+                .collect(Collectors.toSet());
+        Map<Long, LastChallenge> challenges = new HashMap<>();
+        latest.forEach(node -> node.challenge().ifPresent(last -> challenges.put(node.id(), last)));
         Optional<List<NodeOwner>> found = Optional.of(service.transact(books -> {
-            Machines machines = new Machines(books, latest, proven);
+            Machines machines =
+                    new Machines(books, latest.stream().map(GridLink::node).toList(), proven);
             machines.follow(service.realS());
+            machines.followChallenges(challenges);
             return machines.owners(custodians).stream()
                     .map(owner -> new NodeOwner(owner.nodeId(), owner.account(), owner.mixed()))
                     .toList();
         }));
         nodes = latest;
-        attested = proven;
         digest = answer.digest();
         titlesMayHaveChanged = false;
         nextCallS = found.equals(owners) ? nextCallS : 0;

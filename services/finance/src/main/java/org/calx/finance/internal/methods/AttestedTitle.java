@@ -1,5 +1,7 @@
 package org.calx.finance.internal.methods;
 
+import java.util.Optional;
+import org.calx.service.internal.facts.ComputeFacts.LastChallenge;
 import org.calx.service.method.Field;
 
 /** How much of a title is known to be genuine and to have no other title. */
@@ -8,4 +10,7 @@ record AttestedTitle(
         @Field("Its GPUs.") int gpus,
 
         @Field("Those that have proved their identity within the last hour.")
-        int attestedGpus) {}
+        int attestedGpus,
+
+        @Field("Their last challenge; absent if they have had none.")
+        Optional<LastChallenge> challenge) {}

@@ -115,10 +115,14 @@ record CreditMethods(FinanceService service, Methods methods) {
                 "get_attested_titles",
                 "Lists how many GPUs of the account's titles, or of a loan's collateral, have proved their identity.",
                 new MachinesOf(Optional.of(1L)),
-                new AttestedTitle(1, 8, 8),
+                new AttestedTitle(1, 8, 8, Optional.empty()),
                 (books, account, which) -> new Titles(books)
                         .visible(account, which).stream()
-                                .map(title -> new AttestedTitle(title.id, title.uuids.size(), title.attestedGpus))
+                                .map(title -> new AttestedTitle(
+                                        title.id,
+                                        title.uuids.size(),
+                                        title.attestedGpus,
+                                        Optional.ofNullable(title.challenge)))
                                 .toList());
         methods.list(
                 READ,

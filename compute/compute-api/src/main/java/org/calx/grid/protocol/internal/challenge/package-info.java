@@ -1,0 +1,2 @@
+/** Timed matrix products with which a node proves its capacity: the work, the commitment to it, and the messages. */
+package org.calx.grid.protocol.internal.challenge;

@@ -1,0 +1,85 @@
+package org.calx.provider.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.calx.grid.api.Renting.Demand;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Rent;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Selling.ClusterId;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.internal.Availability.ClusterOffer;
+import org.calx.grid.protocol.internal.challenge.Challenging.ChallengeResult;
+import org.calx.provider.Disk;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.grade.Measurement;
+import org.calx.service.method.Caller;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.Test;
+
+class ChallengeResponderTest extends AgentTestBase {
+    private ChallengeResponder responder;
+
+    @Test
+    void anIdleCoreAnswers() {
+        CompletableFuture<Void> work = challenge(0.000_01);
+
+        await(() -> work.isCompletedExceptionally() || result().isPresent());
+
+        work.join();
+        assertThat(result()).contains(new ChallengeResult(1, 0, now.getEpochSecond()));
+    }
+
+    @Test
+    void aTenantStopsAChallengeWhichThenIsNoFailure() {
+        CompletableFuture<Void> work = challenge(1);
+        long sentS = now.getEpochSecond();
+
+        buyer.call(
+                "rent", new Rent("again", Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);
+        await(() -> {
+            responder.follow(agent.nodes());
+            return work.isDone();
+        });
+        work.join();
+        now = now.plusSeconds(600);
+        work();
+
+        assertThat(result()).contains(new ChallengeResult(0, 0, sentS));
+    }
+
+    /** Frees the core, grades it at this speed, and starts its challenge. */
+    private CompletableFuture<Void> challenge(double tflops) {
+        buyer.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
+        await(agent::isIdle);
+        Disk.save(folder.resolve("local/grade.json"), new Measurement(tflops, 12, null, now.getEpochSecond()));
+        agent.nodes().forgetInventory();
+        cycle();
+        responder = new ChallengeResponder(link, Tools.system(), folder, Site.local(1), (LocalEngine) engine);
+        responder.respond();
+        now = now.plus(Duration.ofHours(8));
+        cycle();
+        CompletableFuture<Void> work = CompletableFuture.runAsync(responder::respond, Thread.ofPlatform()::start);
+        Poll.until("the challenge has arrived", () -> responder.isBusy() || work.isDone());
+        responder.follow(agent.nodes());
+        return work;
+    }
+
+    /** The venue judges an answer at the next poll, since its clock stands still. */
+    private Optional<ChallengeResult> result() {
+        if (!responder.isBusy()) {
+            responder.respond();
+        }
+        return as(Caller.account(SELLER, "key"))
+                .call("private/grid.get_cluster_offer", new ClusterId(link.clusterId()), ClusterOffer.class)
+                .nodes()
+                .getFirst()
+                .challenge();
+    }
+}
