@@ -160,4 +160,18 @@ class IndependentOrdersTest {
         String id = desk.buy("", 10, 252, "time_in_force", "ioc");
         assertThat(desk.run(200).order(id).filledLots()).isEqualTo(10);
     }
+
+    @Test
+    void aCloseOutlastsALostVenueAndAnOpeningOrderDoesNot() {
+        Desk desk = desk(true);
+        desk.buy("", 10, 0);
+        desk.run(500).rig.venue("a").silence(true);
+        String close = desk.run(20_000).submit("ann", Side.SELL, "", 10, 0);
+        String opening = desk.submit("bob", Side.SELL, "", 10, 0);
+        assertThat(desk.run(20_000).order(close).status()).isEqualTo(OrderView.Status.OPEN);
+
+        desk.rig.venue("a").silence(false);
+        assertThat(desk.run(60_000).order(close).filledLots()).isEqualTo(10);
+        assertThat(desk.rig.reports().order("bob", opening).filledLots()).isZero();
+    }
 }

@@ -156,4 +156,16 @@ class SpreadsAndQuartersTest extends FollowedVenue {
         assertThat(account("house").cashMicros()).isZero();
         assertThat(rig.reports().routes().getFirst().breaks()).isEmpty();
     }
+
+    @Test
+    void aCloseTriesOnceForLotsThatNoBookShows() {
+        trade("ann", JAN, 3, 250);
+        rig.venue("a").onArrival(_ -> rig.venue("a").book(JAN).add(Side.BUY, 249 * CENT, 2));
+        rig.apply(new Input.Submit("ann", new OrderRequest("close", JAN, Side.SELL, 3, 0, "", Map.of())));
+        rig.run(11_000);
+
+        assertThat(lots("ann")).isEqualTo(Map.of(JAN, 1L));
+        assertThat(order("close").averagePriceMicros()).isEqualTo(249 * CENT);
+        assertThat(order("close").status()).isEqualTo(OrderView.Status.CANCELLED);
+    }
 }

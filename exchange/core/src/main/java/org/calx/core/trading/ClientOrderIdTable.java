@@ -70,7 +70,15 @@ public final class ClientOrderIdTable {
 
     /** Whether the order's id can be remembered without forgetting another one too early. */
     boolean hasRoom(OrderEntry order) {
-        return hasNone(order) || overflow.hasRoom(order.accountId) || !overflows(ofAccount[order.accountId]);
+        return hasNone(order)
+                || overflow.hasRoom(order.accountId)
+                || !overflows(ofAccount[order.accountId])
+                || closes(order) && overflow.hasReservedRoom(order.accountId);
+    }
+
+    private boolean closes(OrderEntry order) {
+        long heldLots = -order.side.sign() * tables.clearing().positionLots(order.accountId, order.instrumentId);
+        return order.reduceOnly || order.positionEffect.closes() || order.quantityLots <= heldLots;
     }
 
     /** Remembers the order that a new client order id made. */

@@ -15,7 +15,11 @@ import org.calx.model.internal.Resends;
  * one only when it is longer than ever before.
  */
 final class OverflowIds {
-    private static final int IDS_PER_ORDER = 8;
+    private static final int IDS_PER_ORDER = 16;
+
+    /** Each account has this many places beyond the shared ones, so that no load keeps it from closing. */
+    private static final int RESERVED_IDS = 64;
+
     private static final int MIN_CAPACITY = 1 << 21;
     private static final int MIN_CHAINS = 1 << 16;
     private static final int PAGE_BITS = 10;
@@ -27,7 +31,7 @@ final class OverflowIds {
     private static final int ORDER_ID = 3;
     private static final int ADDED_NS = 4;
 
-    /** The account is in the lower half, and the distance to the chain's next older entry in the upper half. */
+    /** The lower half has the account, negated for a reserved place. The upper half has the distance to the chain's next older entry. */
     private static final int LINK_AND_ACCOUNT = 5;
 
     private static final int COLUMNS = 6;
@@ -37,6 +41,7 @@ final class OverflowIds {
     private final long[][] pages;
     private final Queue<long[]> sparePages;
     private final int[] countOfAccount;
+    private final byte[] reservedOfAccount;
 
     /** No id of the account has a larger low half, which spares a search to clients that count their orders up. */
     private final long[] largestLowOfAccount;
@@ -49,7 +54,8 @@ final class OverflowIds {
         capacity = Math.max(MIN_CAPACITY, IDS_PER_ORDER * limits.maxOrders());
         chainCount = Math.max(MIN_CHAINS, 2 * Integer.highestOneBit(limits.maxOrders()));
         // A power of two with room for the two pages that are partly used.
-        pages = new long[2 * Integer.highestOneBit(capacity / PAGE_IDS + 2)][];
+        pages = new long[2 * Integer.highestOneBit((capacity + RESERVED_IDS * limits.maxAccounts()) / PAGE_IDS + 2)][];
+        reservedOfAccount = new byte[limits.maxAccounts() + 1];
         sparePages = new ArrayDeque<>(pages.length);
         countOfAccount = new int[limits.maxAccounts() + 1];
         largestLowOfAccount = new long[limits.maxAccounts() + 1];
@@ -58,6 +64,11 @@ final class OverflowIds {
     /** Whether the account holds fewer places than are free. So a busy account always leaves room for a quieter one. */
     boolean hasRoom(int accountId) {
         return countOfAccount[accountId] < capacity - (next - oldest);
+    }
+
+    /** Whether one of the account's reserved places is free. */
+    boolean hasReservedRoom(int accountId) {
+        return reservedOfAccount[accountId] < RESERVED_IDS;
     }
 
     /** Whether so few places are taken that ids of orders which ended without a fill are kept too. */
@@ -69,6 +80,9 @@ final class OverflowIds {
     void expire(long nowNs) {
         while (oldest < next && nowNs - get(oldest, ADDED_NS) >= Resends.WINDOW_NS) {
             countOfAccount[accountId(oldest)]--;
+            if (holder(oldest) < 0) {
+                reservedOfAccount[accountId(oldest)]--;
+            }
             int page = page(oldest++);
             if (page != page(oldest)) {
                 sparePages.add(pages[page]);
@@ -94,8 +108,16 @@ final class OverflowIds {
         return countOfAccount[accountId] != 0 && low <= largestLowOfAccount[accountId];
     }
 
-    /** Adds an id, for which there must be room. */
+    /** Adds an id, for which there must be a shared or a reserved place. */
     void add(int accountId, long high, long low, long payload, long orderId, long nowNs) {
+        append(hasRoom(accountId) ? accountId : -accountId, high, low, payload, orderId, nowNs);
+    }
+
+    private void append(int holder, long high, long low, long payload, long orderId, long nowNs) {
+        int accountId = Math.abs(holder);
+        if (holder < 0) {
+            reservedOfAccount[accountId]++;
+        }
         if (newestOfChain == null) {
             newestOfChain = new long[chainCount];
         }
@@ -111,7 +133,7 @@ final class OverflowIds {
         page[offset + PAYLOAD] = payload;
         page[offset + ORDER_ID] = orderId;
         page[offset + ADDED_NS] = nowNs;
-        page[offset + LINK_AND_ACCOUNT] = distance << Integer.SIZE | accountId;
+        page[offset + LINK_AND_ACCOUNT] = distance << Integer.SIZE | Integer.toUnsignedLong(holder);
 
         newestOfChain[chain] = next++;
         countOfAccount[accountId]++;
@@ -126,6 +148,10 @@ final class OverflowIds {
     }
 
     private int accountId(long entry) {
+        return Math.abs(holder(entry));
+    }
+
+    private int holder(long entry) {
         return (int) get(entry, LINK_AND_ACCOUNT);
     }
 
@@ -145,7 +171,7 @@ final class OverflowIds {
         writer.section("overflow ids");
         writer.writeLong(next - oldest);
         for (long entry = oldest; entry < next; entry++) {
-            writer.writeInt(accountId(entry));
+            writer.writeInt(holder(entry));
             for (int column = HIGH; column <= ADDED_NS; column++) {
                 writer.writeLong(get(entry, column));
             }
@@ -155,7 +181,7 @@ final class OverflowIds {
     void readFrom(SnapshotReader reader) {
         reader.section("overflow ids");
         for (long left = reader.readLong(); left > 0; left--) {
-            add(
+            append(
                     reader.readInt(),
                     reader.readLong(),
                     reader.readLong(),

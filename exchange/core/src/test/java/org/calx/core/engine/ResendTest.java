@@ -76,8 +76,28 @@ class ResendTest {
             assertThat(send(2, Side.BUY, 245, 1, id)).isGreaterThan(first);
         }
 
+        assertThatItClosesWithItsReserve();
         venue.pass(Duration.ofMinutes(15));
         assertThat(send(1, Side.BUY, 245, 1, ++lastId)).isPositive();
+    }
+
+    private void assertThatItClosesWithItsReserve() {
+        send(3, Side.SELL, 250, 70, 0);
+        send(1, Side.BUY, 250, 70, 0);
+        send(3, Side.BUY, 250, 70, 0);
+        assertThat(send(1, Side.SELL, 250, 71, ++lastId))
+                .as("more than the position")
+                .isZero();
+
+        long firstId = ++lastId;
+        long first = send(1, Side.SELL, 250, 1, firstId);
+        for (int i = 1; i < 64; i++) {
+            assertThat(send(1, Side.SELL, 250, 1, ++lastId)).isPositive();
+        }
+        restart();
+        assertThat(send(1, Side.SELL, 250, 1, firstId)).isPositive().isEqualTo(first);
+        send(1, Side.SELL, 250, 1, ++lastId);
+        assertThat(events.reason).isEqualTo(RejectReason.ORDER_RATE);
     }
 
     private void restart() {

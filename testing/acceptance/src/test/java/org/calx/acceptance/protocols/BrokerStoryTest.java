@@ -80,6 +80,7 @@ class BrokerStoryTest {
                     "--style",
                     "AMERICAN");
         }
+        // The 37 months to January 2030 hold 11 whole quarters and 2 whole years that have not begun.
         assertThat(Calx.output(
                         "broker",
                         "init",

@@ -197,4 +197,12 @@ final class Listing {
     void countMarkout(long lossMicros) {
         adverseMicros += (lossMicros - adverseMicros) / SMOOTHING;
     }
+
+    /** Whether it is a leg of a spread at its venue, which can then imply lots that its book does not show. */
+    boolean isLeg() {
+        return route.parts.values().stream()
+                .filter(parts -> parts.stream().anyMatch(part -> part.lots() < 0))
+                .flatMap(List::stream)
+                .anyMatch(part -> part.symbol().equals(contract.symbol()));
+    }
 }

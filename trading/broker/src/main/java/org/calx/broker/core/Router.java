@@ -50,7 +50,9 @@ final class Router {
         // The jump that triggers a stop may also lock its routes, and it must not give up meanwhile.
         boolean isHeld = parent.awaitsTrigger
                 || parent.triggerMicros > 0 && survey(parent).lit.isEmpty();
-        parent.startedNs = isHeld || wasOvertaking || isUnfinishedStop(parent) ? state.nowNs : parent.startedNs;
+        if (isHeld || wasOvertaking || isUnfinishedStop(parent) || isHeldClose(parent)) {
+            parent.startedNs = state.nowNs;
+        }
         if (isHeld && !parent.awaitsTrigger) {
             explain(survey(parent));
         }
@@ -76,6 +78,14 @@ final class Router {
     /** Whether a stop's failure to fill could be the broker's doing, or is not known yet. */
     private boolean isUnfinishedStop(Parent parent) {
         return parent.isKeptStop(state) && (!parent.live.isEmpty() || survey(parent).isHeldBack);
+    }
+
+    /** Whether the broker holds back a market order that closes. A reconnect can take longer than that order's patience. */
+    private boolean isHeldClose(Parent parent) {
+        return state.hasIndependentOrders
+                && parent.limitMicros == 0
+                && Exits.closes(state, parent)
+                && survey(parent).isHeldBack;
     }
 
     /**
@@ -277,6 +287,9 @@ final class Router {
                 && parent.how() != Strategy.How.ALL_OR_NONE
                 && parent.live.stream().allMatch(Child::rests)) {
             slices = survey.crossing(lots, Long.MAX_VALUE);
+            if (slices.isEmpty() && !restsRemainder(parent)) {
+                slices = selection.implied(lots);
+            }
         }
         if (slices.isEmpty() && restsRemainder(parent)) {
             slices = selection.restCheapest(lots);
@@ -326,7 +339,12 @@ final class Router {
         boolean isWanted = parent.replacement == null
                 && (parent.cancelReason.isEmpty() || parent.isImmediate())
                 && sign * (parent.venueLimitMicros() - priceMicros) >= 0;
-        if (isWanted && lots > 0 && survey(parent).ladder().sweep(lots) == 0) {
+        // A try for implied lots is at the order's worst price, which no book has shown.
+        long bestMicros = rejected.listing.depth(parent.side.opposite()).bestMicros();
+        boolean wasBlind = state.hasIndependentOrders
+                && rejected.listing.isLeg()
+                && (bestMicros == 0 || !parent.reaches(rejected.priceMicros(), bestMicros));
+        if (isWanted && !wasBlind && lots > 0 && survey(parent).ladder().sweep(lots) == 0) {
             booking.fillFromHouse(parent, lots, priceMicros);
             rejected.listing.route.flag(
                     "exit " + rejected.order.id(),

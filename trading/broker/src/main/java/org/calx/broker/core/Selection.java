@@ -55,6 +55,26 @@ final class Selection {
         return new Slice(offer, lots, offer.venueLimitMicros(), !parent.isImmediate(), "");
     }
 
+    /** Lets a stop or a close that finds nothing in the books try each venue for the lots that spreads imply there. */
+    List<Slice> implied(long lots) {
+        if (!state.hasIndependentOrders || parent.triggerMicros == 0 && !Exits.closes(state, parent)) {
+            return List.of();
+        }
+        return withoutEmpty(survey.lit.stream()
+                .filter(offer -> !hasMissed(offer) && offer.listing().isLeg())
+                .limit(1)
+                .map(offer -> Slice.take(offer, offer.fit(lots), offer.venueLimitMicros()))
+                .toList());
+    }
+
+    /** Whether the venue has accepted a child at the order's worst price, and has not filled all of it. */
+    private boolean hasMissed(Survey.Offer offer) {
+        return parent.children.stream()
+                .filter(child -> child.listing == offer.listing() && child.cause == null)
+                .anyMatch(child ->
+                        child.order.priceMicros() == offer.venueLimitMicros() && child.filledLots < child.lots);
+    }
+
     private static List<Slice> withoutEmpty(List<Slice> slices) {
         List<Slice> kept = new ArrayList<>(slices);
         kept.removeIf(slice -> slice.lots() <= 0 || slice.venueMicros() <= 0);

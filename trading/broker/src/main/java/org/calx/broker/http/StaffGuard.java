@@ -12,9 +12,12 @@ import org.calx.broker.internal.office.OfficeStore;
 import org.calx.broker.internal.office.OfficeStore.Proposal;
 import org.calx.broker.internal.office.OfficeStore.Step;
 import org.calx.identity.Role;
+import org.calx.service.store.StoreException;
 
 /** Every request of the staff passes here: it needs a role and perhaps a second person, and is logged before it runs. */
 final class StaffGuard {
+    private static final System.Logger LOG = System.getLogger(StaffGuard.class.getName());
+    private static final Set<String> STOPPING = Set.of("POST freeze", "DELETE orders/*");
     private static final int MAX_PROPOSALS_PER_PERSON = 64;
     private static final String PROPOSAL_ID = "proposal_id";
     private static final String STAFF = "POST staff";
@@ -99,11 +102,30 @@ final class StaffGuard {
             return method.run(user, in);
         }
         if (!method.forOperator() || FOR_ONE_PERSON.contains(route) || !store.needsTwo()) {
-            return run(method, user, in, store.record(user.name(), Step.REQUESTED, route, fields));
+            return runAlone(method, user, in);
         }
         method.check().accept(in);
         Proposal proposal = findOrPropose(user.name(), route, fields);
         return proposal.proposer().equals(user.name()) ? proposal : approve(user, proposal);
+    }
+
+    /** Damage to the audit log must not shield a client or a member of staff, so a request that only stops them still runs. */
+    private Object runAlone(Methods.Method method, Methods.User user, Arguments in) {
+        String route = method.route();
+        long entry;
+        try {
+            entry = store.record(user.name(), Step.REQUESTED, route, in.canonical());
+        } catch (BrokerException | StoreException e) {
+            boolean endsLogin = STAFF.equals(route) && "none".equals(in.text("login", ""));
+            if (!endsLogin && !STOPPING.contains(route)) {
+                throw e;
+            }
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "not in the audit log: " + user.name() + " " + route + " " + in.canonical());
+            return method.run(user, in);
+        }
+        return run(method, user, in, entry);
     }
 
     private synchronized Proposal findOrPropose(String person, String route, String fields) {

@@ -186,7 +186,12 @@ class OfficeTest {
         }
         assertThat(call("dave", "GET audit-damage", "", 200)).hasSize(1);
         // Later entries must not sign over the gap.
-        call("carol", "POST freeze", "'client':'ann'", 503);
+        call("carol", "POST payments", DEPOSIT, 503);
+        call("carol", "POST freeze", "'client':'ann'", 200);
+        call("carol", "POST unfreeze", "'client':'ann'", 503);
+        call("carol", "DELETE orders/unknown", "'client':'ann'", 404);
+        call("operator", "POST staff", "'name':'carol','login':'none'", 200);
+        call("carol", "GET office", "", 401);
         assertThat(call("dave", "GET audit-damage", "", 200)).hasSize(1);
         broker.close();
         Files.delete(file);

@@ -43,6 +43,7 @@ final class VenueSection {
             "cancel",
             "rate-limit",
             "ticks",
+            "mmp-group",
             "position-types");
     private static final String EMERGENCY = "emergency";
 
@@ -76,7 +77,7 @@ final class VenueSection {
     private PortDoor door() {
         return switch (config.text(place + ".type")) {
             case "deribit" -> deribit();
-            case "fix" -> fix();
+            case "fix" -> config.has(key("mmp-group")) ? fix().withMmpGroup(text("mmp-group")) : fix();
             case "vnpy" -> vnpy();
             default -> throw wrong("type", "must be deribit or fix, or vnpy for a gateway of vn.py");
         };
@@ -138,7 +139,7 @@ final class VenueSection {
         return config.has(key(name)) && config.isList(key(name));
     }
 
-    private PortDoor fix() {
+    private FixDoor fix() {
         refuseUnknown(FIX_KEYS);
         if (isEmergency && text("sender").equals(config.text(place + ".sender"))) {
             throw wrong("sender", "must be another than the maker's");

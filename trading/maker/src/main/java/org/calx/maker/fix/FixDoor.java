@@ -160,7 +160,34 @@ public record FixDoor(
 
     @Override
     public Port open(List<String> products, Tap tap) {
-        return new FixVenue(this, products, tap);
+        return new FixVenue(this, products, tap, "");
+    }
+
+    /** Returns this connection with its quotes in a protection group that exists at the venue. */
+    public PortDoor withMmpGroup(String name) {
+        return new Protected(this, name);
+    }
+
+    private record Protected(FixDoor plain, String mmpGroup) implements PortDoor {
+        @Override
+        public Port open(List<String> products, Tap tap) {
+            return new FixVenue(plain, products, tap, mmpGroup);
+        }
+
+        @Override
+        public void rehearse(List<String> products) {
+            plain.rehearse(products);
+        }
+
+        @Override
+        public EmergencyLine openForPanic(List<String> products) {
+            return plain.openForPanic(products);
+        }
+
+        @Override
+        public String toString() {
+            return plain.toString();
+        }
     }
 
     /** Plays the beginning of a session, up to the logon. */

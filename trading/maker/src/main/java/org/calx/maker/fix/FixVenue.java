@@ -47,7 +47,7 @@ public final class FixVenue implements Port {
     private long lastRequest;
 
     /** One that has sent nothing. @param products whose options are looked at */
-    FixVenue(FixDoor door, List<String> products, Tap tap) {
+    FixVenue(FixDoor door, List<String> products, Tap tap, String mmpGroup) {
         this.door = door;
         journal = new Journal(tap.folder(door.sequence().folder()));
         life = tap.keep("life", journal.life());
@@ -60,6 +60,7 @@ public final class FixVenue implements Port {
             throw e;
         }
         policy = door.policy().under(tap);
+        venue.orders().protectBy(mmpGroup);
         orders = new OwnOrders(venue.orders(), door, life, this::byId, tap);
         market = new Market(products, journal, door.dialect(), notices);
         months = new ListedMonths(products, orders);

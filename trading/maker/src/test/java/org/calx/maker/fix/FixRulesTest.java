@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.calx.connect.fix.Tag;
+import org.calx.maker.Decision;
 import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.VenueRefusal;
@@ -37,20 +38,22 @@ class FixRulesTest {
     private List<String> positionTypes = List.of();
     private OrderPolicy policy = OrderPolicy.DEFAULT;
     private String account = "7";
+    private String mmpGroup = "";
 
     private Port open() {
         return venue.open(
                 new FixDoor(
-                        FixDoor.Version.FIX44,
-                        "127.0.0.1",
-                        0,
-                        Optional.empty(),
-                        new FixDoor.Key("MAKER", "VENUE", "", "", account),
-                        300,
-                        true,
-                        new FixDoor.Sequence(folder, false, Optional.empty()),
-                        policy,
-                        new FixDoor.Dialect(ticks, positionTypes)),
+                                FixDoor.Version.FIX44,
+                                "127.0.0.1",
+                                0,
+                                Optional.empty(),
+                                new FixDoor.Key("MAKER", "VENUE", "", "", account),
+                                300,
+                                true,
+                                new FixDoor.Sequence(folder, false, Optional.empty()),
+                                policy,
+                                new FixDoor.Dialect(ticks, positionTypes))
+                        .withMmpGroup(mmpGroup),
                 "H100");
     }
 
@@ -309,5 +312,15 @@ class FixRulesTest {
         assertThat(venue.attempts).hasSize(10);
         assertThat(venue.log.getFirst())
                 .isEqualTo("no connection to the venue: closed by the venue; retrying in 0.25 s");
+    }
+
+    @Test
+    void quotesJoinTheProtectionGroupAndHedgesDoNot() {
+        mmpGroup = "guarded";
+        Port port = open();
+        port.quote(CALL_ID, Side.BUY, 15, 5);
+        port.take(new Decision.Take(FUTURE_ID, Side.BUY, 251, 1));
+        venue.run(0.05);
+        assertThat(venue.received("D")).extracting(order -> order.text(9019)).containsExactly("guarded", "");
     }
 }

@@ -172,8 +172,8 @@ final class RpcMarketData implements CalxFollower.Port {
         if (channel.startsWith("book.")) {
             books.put(symbol, rows.book(row));
             listener.onBook(books.get(symbol));
-        } else if (channel.startsWith("trades.") && !row.has("combo_trade_id")) {
-            // As at the venue, the prices that are assigned to the legs of a spread's trade trigger no stop.
+        } else if (channel.startsWith("trades.") && new Trade(row).isPricedInBook()) {
+            // As at the venue, other trades trigger no stop.
             Trade trade = new Trade(row);
             listener.onTrade(symbol, Micros.of(trade.price()), rows.shownLots(symbol, trade.amount()));
         } else if (Ticker.isChannel(channel)) {

@@ -9,16 +9,30 @@ import org.calx.connect.internal.LimitOrder;
 /** Sends requests about single orders, each once. A method returns the message's sequence number, or 0 without a session. */
 public final class FixOrders {
     private static final String POST_ONLY = "6";
+
+    /** The tag MMPGroup, which is not in the standard. */
+    private static final int MMP_GROUP = 9_019;
+
     private final FixSession session;
     private final String account;
+    private String mmpGroup = "";
 
     FixOrders(FixSession session, String account) {
         this.session = session;
         this.account = account;
     }
 
+    /** Puts later post-only orders into a protection group of the venue, or into none if the name is empty. */
+    public void protectBy(String groupName) {
+        mmpGroup = groupName;
+    }
+
     public long place(String id, Names instrument, LimitOrder order) {
-        return session.send(terms(about("D", id, instrument, order.isBuy()), order));
+        Outgoing message = terms(about("D", id, instrument, order.isBuy()), order);
+        if (order.isPostOnly() && !mmpGroup.isEmpty()) {
+            message.setString(MMP_GROUP, mmpGroup);
+        }
+        return session.send(message);
     }
 
     /** @param order with the new total quantity */

@@ -41,4 +41,9 @@ public record Trade(JsonNode row) implements Row {
     public boolean hasFeeIn(String currency) {
         return row.path("fee").isNumber() && text("fee_currency").equals(currency);
     }
+
+    /** Returns whether a book set its price. Two parties agree on a block's, and those of a spread's legs are assigned. */
+    public boolean isPricedInBook() {
+        return !row.has("combo_trade_id") && !row.hasNonNull("block_trade_id");
+    }
 }

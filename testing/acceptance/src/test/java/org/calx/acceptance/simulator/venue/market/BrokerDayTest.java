@@ -59,7 +59,6 @@ class BrokerDayTest extends BrokerStory {
             venue.faults().clear();
             venue.parts().startAll();
             venue.settle();
-            awaitConnection();
             orders.subList(before, orders.size()).forEach(this::send);
             closeAll(CLIENTS.get(fault.ordinal() % CLIENTS.size()));
         }
