@@ -211,8 +211,6 @@ class Jobs:
         return status
 
     def _download(self, job_id: int, outputs: grid.Outputs, folder: Path) -> list[str]:
-        if not outputs["ticket"]:
-            raise CalxError("downloading outputs needs a key with the scope rent")
         store = Store(self._url, lambda: self.status(job_id).get("outputs", outputs)["ticket"], self._ssl)
         return store.download(outputs["archive"], folder)
 

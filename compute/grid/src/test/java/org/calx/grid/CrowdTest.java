@@ -109,7 +109,10 @@ class CrowdTest {
         byte[] outputs = bytes(20 * MIB);
         deliver(job, outputs);
 
-        JobStatus status = call(ALICE, "get_job", new JobId(job.jobId()), JobStatus.class);
+        market.venue.done(market.venue.operator.registerApiKey(new ApiKey("reader", ALICE, ApiKey.READ)));
+        market.work();
+        JobStatus status = market.as(new Caller(ALICE, "reader", 0, "", ApiKey.READ, 0, ""))
+                .call("private/grid.get_job", new JobId(job.jobId()), JobStatus.class);
         assertThat(status.job().state()).isEqualTo(JobState.SUCCEEDED);
         Path fetched = elsewhere.resolve("outputs");
         archives(status.outputs().orElseThrow().ticket())

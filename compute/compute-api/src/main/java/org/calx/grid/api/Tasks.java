@@ -5,7 +5,6 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.calx.service.method.Access;
 import org.calx.service.method.Field;
 
 /** What buyers send and see when the service reads their job files, and when they move those jobs' files. */
@@ -74,9 +73,7 @@ public final class Tasks {
     public record Outputs(
             @Field("The id of their tar archive.") String archive,
             @Field(value = "Its size.", unit = "bytes") long bytes,
-
-            @Field(value = "Reads it; empty without the scope `rent`.", needs = Access.RENT)
-            String ticket) {}
+            @Field("Reads it.") String ticket) {}
 
     /** A job with its results. */
     public record JobStatus(

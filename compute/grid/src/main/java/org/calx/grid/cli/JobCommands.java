@@ -331,9 +331,6 @@ public final class JobCommands {
                                         : "no checkpoint is saved yet");
         Outputs outputs = status.outputs()
                 .orElseThrow(() -> new UserError(ExitCode.NOT_FOUND, "job " + jobId + " has no outputs: " + missing));
-        if (outputs.ticket().isEmpty()) {
-            throw new UserError(ExitCode.FAILED, "downloading outputs needs a key with the scope rent");
-        }
         if (status.isDelivering()
                 || !status.job().state().isFinal() && status.note().isEmpty()) {
             terminal.err().println("these may be a checkpoint, or the outputs of an earlier attempt");

@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.calx.grid.internal.relay.Passes;
+import org.calx.model.ApiKey;
 import org.calx.service.Secrets;
 import org.calx.view.ApiKeys;
 
@@ -32,7 +33,13 @@ public final class Tickets {
      * @param space a folder of the account's files
      * @param keyId the API key or session with which the ticket ends
      */
-    record Grant(int accountId, String space, boolean mayWrite, String keyId) {}
+    record Grant(int accountId, String space, boolean mayWrite, String keyId) {
+        /** Returns the scopes of which the key needs one. Unlike disks, folders and volumes, a job's outputs are results that any reader sees. */
+        int scopes() {
+            boolean readsOutputs = !mayWrite && space.startsWith(FileStore.OUTPUTS);
+            return readsOutputs ? ApiKey.READ | KeyAccess.RENTS : KeyAccess.RENTS;
+        }
+    }
 
     /** For tickets that are not bound to API keys. */
     public Tickets(InstantSource clock) {
@@ -81,7 +88,7 @@ public final class Tickets {
         String[] parts = ticket.split("\\.");
         String keyId = new String(HexFormat.of().parseHex(parts[4]), UTF_8);
         return Optional.of(new Grant(Integer.parseInt(parts[0]), parts[1], Boolean.parseBoolean(parts[2]), keyId))
-                .filter(grant -> KeyAccess.isValid(apiKeys.get(), keyId, KeyAccess.RENTS, clock.millis()))
+                .filter(grant -> KeyAccess.isValid(apiKeys.get(), keyId, grant.scopes(), clock.millis()))
                 .filter(grant -> !isClosed.test(grant.accountId()))
                 .filter(grant ->
                         !grant.mayWrite() || KeyAccess.NO_KEY.equals(keyId) || !isStopped.test(grant.accountId()))

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Enumeration;
@@ -82,7 +83,11 @@ interface Shelf extends AutoCloseable {
 
         @Override
         public void delete(String name) throws IOException {
-            Files.deleteIfExists(root.resolve(name));
+            try {
+                Files.deleteIfExists(root.resolve(name));
+            } catch (DirectoryNotEmptyException _) {
+                // A file server has put a folder of its own there, which must not stop the pruning.
+            }
         }
     }
 

@@ -71,10 +71,15 @@ public record ArchiveState(long asOfMs, long event, int waitingFiles, String err
                         waitingFiles == 0 ? "" : "; " + waitingFiles + " large files are still being copied");
     }
 
-    /** Why it needs an operator; empty if it does not. */
-    public Optional<String> problem(Instant now) {
+    /**
+     * Returns why it needs an operator; empty if it does not.
+     *
+     * @param isStrict whether a slow write counts like a failed one
+     */
+    public Optional<String> problem(Instant now, boolean isStrict) {
+        boolean isInDoubt = !error.isEmpty() || isStrict && event > 0 && lagMs(now) > 0;
         // A clock that was set back must not hide a failure.
-        boolean isFailing = !error.isEmpty() && Math.abs(now.toEpochMilli() - asOfMs) > MAX_FAILING.toMillis();
+        boolean isFailing = isInDoubt && Math.abs(now.toEpochMilli() - asOfMs) > MAX_FAILING.toMillis();
         if (isFailing || lagMs(now) > (event == 0 ? MAX_FIRST_COPY : MAX_LAG).toMillis()) {
             return Optional.of("the archive lacks everything since "
                     + Instant.ofEpochMilli(asOfMs).truncatedTo(ChronoUnit.SECONDS)

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.agrona.IoUtil;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
@@ -38,6 +39,9 @@ public record ArchiveSetup(
         String place, List<String> recipients, Optional<String> role, Map<String, String> variables) {
     private static final String SECRET_FILE = "keys/archive.secret";
     private static final String BACKUPS = "backups";
+
+    /** Such as {@code s3:bucket}, {@code nas:/export} or {@code ~/archive}, each of which would become a folder of that very name. */
+    private static final Pattern NOT_A_PATH = Pattern.compile("|[~\\s].*|[^/]*:.*");
 
     /**
      * Tests the place, and changes {@code venue.conf}. A failure leaves the venue as it was.
@@ -102,6 +106,9 @@ public record ArchiveSetup(
     }
 
     private Map<String, String> prepareFolder(VenueFolder folder, List<String> lines) throws IOException {
+        if (NOT_A_PATH.matcher(place).matches()) {
+            throw new IOException("give a mounted folder's full path, or an address such as s3://bucket/folder");
+        }
         Path path = Path.of(place).toAbsolutePath().normalize();
         if (new VenueFolder(path).path().startsWith(folder.path())) {
             throw new IOException("it is inside the venue's folder");
@@ -112,8 +119,9 @@ public record ArchiveSetup(
         if (!StrictFiles.content(path).isEmpty()) {
             throw new IOException("it is not empty");
         }
-        if (Protection.isOnOwnDisk(folder, path)) {
-            lines.add("Warning: that is the venue's own file system, so it does not count as a copy elsewhere.");
+        if (Protection.isLostWithVenue(folder, path)) {
+            lines.add(
+                    "Warning: that is the venue's own file system or memory, so it does not count as a copy elsewhere.");
         }
         return new TreeMap<>(Map.of("folder", path.toString()));
     }
@@ -133,7 +141,8 @@ public record ArchiveSetup(
         keys.put("url", place);
         S3Folder bucket = new S3Folder(file.with(ArchiveSettings.KEY, keys), ArchiveSettings.KEY);
         try (S3Folder.Session session = bucket.open()) {
-            if (!session.list("").isEmpty()) {
+            // A bucket's console creates a folder as an object with the folder's own name.
+            if (session.list("").stream().anyMatch(entry -> !entry.key().isEmpty())) {
                 throw new IOException("it is not empty");
             }
             session.probe();

@@ -163,8 +163,11 @@ public final class Protection {
         if (!ArchiveSettings.isTaker(folder)) {
             return Optional.empty();
         }
-        if (archive.get().folder().filter(place -> isOnOwnDisk(folder, place)).isPresent()) {
-            return Optional.of("archive.folder is on the venue's own file system");
+        if (archive.get()
+                .folder()
+                .filter(place -> isLostWithVenue(folder, place))
+                .isPresent()) {
+            return Optional.of("archive.folder is on the venue's own file system or in memory");
         }
         Optional<ArchiveState> state = ArchiveState.read(folder);
         if (state.isEmpty()) {
@@ -173,10 +176,11 @@ public final class Protection {
         return state.filter(reached -> reached.event() == 0).map(_ -> "the archive's full copy is not complete yet");
     }
 
-    /** Returns whether a folder shares the venue's file system. The archive itself reports a folder that cannot be read. */
-    public static boolean isOnOwnDisk(VenueFolder folder, Path place) {
+    /** Returns whether a folder is in memory or on the venue's file system. The archive itself reports a folder that cannot be read. */
+    public static boolean isLostWithVenue(VenueFolder folder, Path place) {
         try {
-            return Files.getAttribute(place, "unix:dev").equals(Files.getAttribute(folder.path(), "unix:dev"));
+            return Files.getAttribute(place, "unix:dev").equals(Files.getAttribute(folder.path(), "unix:dev"))
+                    || Files.getFileStore(place).type().matches("tmpfs|ramfs");
         } catch (IOException _) {
             return false;
         }

@@ -17,6 +17,8 @@ import org.calx.venue.internal.folder.Isolation;
 import org.calx.venue.internal.folder.LocalState;
 import org.calx.venue.internal.folder.MoveRecord;
 import org.calx.venue.internal.settings.OwnProvider;
+import org.calx.venue.internal.settings.Safety;
+import org.calx.venue.internal.settings.Upkeep;
 
 /** What fails {@code calx status} beside the problems that processes report. The {@link StatusExporter} gives Prometheus the same list. */
 public enum StatusCheck {
@@ -61,7 +63,10 @@ public enum StatusCheck {
                 case COPY -> Isolation.notice(folder);
                 case COLD -> ColdMover.problem(folder).filter(_ -> isRunning);
                 case BACKUP -> BackupSchedule.problem(folder, now).filter(_ -> isRunning);
-                case ARCHIVE -> ArchiveState.read(folder).filter(_ -> isRunning).flatMap(state -> state.problem(now));
+                case ARCHIVE ->
+                    ArchiveState.read(folder)
+                            .filter(_ -> isRunning)
+                            .flatMap(state -> state.problem(now, needsCopy(folder)));
                 case NO_COPY -> isRunning ? new Protection(folder).copyProblem() : Optional.empty();
                 case DRILL -> isRunning ? DrillState.problem(folder, now) : Optional.empty();
                 case LOG_SYNC -> isRunning ? new Protection(folder).logProblem() : Optional.empty();
@@ -79,6 +84,15 @@ public enum StatusCheck {
                             .contains(this)
                     ? Optional.empty()
                     : Optional.of(e.getMessage());
+        }
+    }
+
+    private static boolean needsCopy(VenueFolder folder) {
+        try {
+            return Safety.read(Upkeep.ofOwnSite(folder)).rejects(Safety.Risk.NO_COPY);
+        } catch (UserError _) {
+            // The file is being edited.
+            return false;
         }
     }
 

@@ -75,6 +75,22 @@ class ChainsTest {
         assertThat(shelf.list("points/")).containsOnlyKeys(needed.name(), newest.name());
     }
 
+    /** As in restic's issue 2199. */
+    @Test
+    void foldersThatAFileServerAddsDoNotStopThePruning() throws IOException {
+        Chain old = chain("original", 0, "a1", 0, 10);
+        chain("original", 0, "b2", 20, 30);
+        chain("original", 0, "b2", 90, 95);
+        for (String folder : List.of(old.folder(), Chain.BASES, Chain.USES, Lineage.ENTRIES)) {
+            shelf.put(folder + ".DAV/state", temp.resolve("content"));
+        }
+
+        assertThat(prune(10, 100)).hasSize(2);
+        assertThat(old.links(shelf)).isEmpty();
+        assertThat(shelf.list(Chain.FILES)).containsOnlyKeys("b2");
+        assertThat(lastSecond()).isEqualTo(95);
+    }
+
     @Test
     void aClockFarAheadNeitherWipesOutThePastNorStaysForEver() throws IOException {
         for (long second : new long[] {0, 10, 20, 9_000_000}) {
@@ -158,8 +174,13 @@ class ChainsTest {
     void statusNamesALag() {
         ArchiveState state = new ArchiveState(0, 9, 0, "the disk is full", "");
 
-        assertThat(state.problem(Instant.ofEpochSecond(5))).isEmpty();
-        assertThat(state.problem(Instant.ofEpochSecond(6)).orElseThrow()).contains("the disk is full");
+        assertThat(state.problem(Instant.ofEpochSecond(5), false)).isEmpty();
+        assertThat(state.problem(Instant.ofEpochSecond(6), false).orElseThrow()).contains("the disk is full");
+
+        ArchiveState stalled = new ArchiveState(0, 9, 0, "", "");
+        assertThat(stalled.problem(Instant.ofEpochSecond(5), true)).isEmpty();
+        assertThat(stalled.problem(Instant.ofEpochSecond(6), true)).isPresent();
+        assertThat(stalled.problem(Instant.ofEpochSecond(15), false)).isEmpty();
     }
 
     private List<Chain> prune(long keepS, long baseEveryS) throws IOException {

@@ -18,6 +18,7 @@ import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.JournalStore;
 import org.calx.service.internal.journal.JournalSums;
 import org.calx.service.store.Store;
+import org.calx.testkit.process.MemoryBucket;
 import org.calx.venue.FolderVenue;
 import org.calx.venue.VenueFile;
 import org.calx.venue.VenueFolder;
@@ -26,6 +27,8 @@ import org.calx.venue.internal.settings.Safety;
 import org.calx.venue.internal.settings.Upkeep;
 import org.calx.venue.internal.setup.ArchiveSetup;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -122,6 +125,44 @@ class ProtectionTest {
         assertThatThrownBy(() -> setUp(temp.resolve("archive"))).hasMessageContaining("exists");
         assertThat(folder.config()).hasContent(before);
         assertThat(key).hasContent("of an earlier venue");
+    }
+
+    @Test
+    void aMistypedAddressDoesNotBecomeALocalFolder() throws IOException {
+        create();
+        for (String place : List.of("s3:/bucket/a", "s3:bucket", "me@nas:/export", "~/archive", " /mnt/a", "")) {
+            assertThatThrownBy(() -> new ArchiveSetup(place, List.of(), Optional.empty(), Map.of()).apply(folder))
+                    .hasMessageContaining("full path");
+        }
+    }
+
+    @Test
+    void aFolderThatABucketsConsoleHasCreatedIsEmpty() throws IOException {
+        create();
+        try (MemoryBucket bucket = new MemoryBucket()) {
+            bucket.objects.put("archive/", new byte[0]);
+            bucket.objects.put("used/notes", new byte[1]);
+            Map<String, String> variables = Map.of(
+                    "AWS_ENDPOINT_URL",
+                    bucket.endpoint(),
+                    "AWS_ACCESS_KEY_ID",
+                    "id",
+                    "AWS_SECRET_ACCESS_KEY",
+                    "secret");
+            assertThatThrownBy(() ->
+                            new ArchiveSetup("s3://files/used", List.of(), Optional.empty(), variables).apply(folder))
+                    .hasMessageContaining("not empty");
+
+            new ArchiveSetup("s3://files/archive/", List.of(), Optional.empty(), variables).apply(folder);
+            assertThat(bucket.objects.keySet()).anyMatch(name -> name.startsWith("archive/calx-archive-"));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void memoryIsNoOtherDisk() {
+        assertThat(Protection.isLostWithVenue(new VenueFolder(temp), Path.of("/dev/shm")))
+                .isTrue();
     }
 
     @Test

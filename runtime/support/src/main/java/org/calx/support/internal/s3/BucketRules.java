@@ -21,6 +21,10 @@ public final class BucketRules {
     /** A rule with one of these spares some deleted objects for good. */
     private static final Pattern CONDITION = Pattern.compile("<Tag>|<(ObjectSize\\w+|NewerNoncurrentVersions)>[1-9]");
 
+    /** Objects of these classes must be retrieved for hours before a read. */
+    private static final Pattern OFFLINE_TRANSITION =
+            Pattern.compile("(?s)<Transition>((?!</Transition>).)*<StorageClass>(GLACIER|DEEP_ARCHIVE)<");
+
     private static final String MISSING_RULE = """
         {"Status": "Enabled", "Filter": {"Prefix": "%s"}, "NoncurrentVersionExpiration": {"NoncurrentDays": 7}, \
         "Expiration": {"ExpiredObjectDeleteMarker": true}}""";
@@ -66,7 +70,13 @@ public final class BucketRules {
             warnings.add(address + " has versioning, so deleted data stays and is billed; add this lifecycle rule: "
                     + MISSING_RULE.formatted(prefix));
         }
-        if (rules.stream().anyMatch(rule -> expiresObjects(rule, prefix))) {
+        List<String> applying =
+                rules.stream().filter(rule -> applies(rule, prefix)).toList();
+        if (applying.stream().anyMatch(OFFLINE_TRANSITION.asPredicate())) {
+            warnings.add("a lifecycle rule moves objects in " + address
+                    + " to a storage class that cannot be read at once; remove its Transition");
+        }
+        if (applying.stream().anyMatch(BucketRules::expiresObjects)) {
             warnings.add("a lifecycle rule deletes objects in " + address
                     + " that the venue still needs; remove its Expiration");
         }
@@ -79,11 +89,13 @@ public final class BucketRules {
                 && !CONDITION.matcher(rule).find();
     }
 
+    private static boolean expiresObjects(String rule) {
+        return element(rule, "Expiration").matches("(?s).*<(Days|Date)>[1-9].*");
+    }
+
     /** The venue tags no object, so a rule for a tag never applies. */
-    private static boolean expiresObjects(String rule, String prefix) {
+    private static boolean applies(String rule, String prefix) {
         String rulePrefix = element(rule, "Prefix");
-        return (prefix.startsWith(rulePrefix) || rulePrefix.startsWith(prefix))
-                && element(rule, "Expiration").matches("(?s).*<(Days|Date)>[1-9].*")
-                && !rule.contains("<Tag>");
+        return (prefix.startsWith(rulePrefix) || rulePrefix.startsWith(prefix)) && !rule.contains("<Tag>");
     }
 }

@@ -35,6 +35,18 @@ class BucketRulesTest {
         assertThat(judge("", expiry.replace("venue/", "logs/"))).isEmpty();
     }
 
+    /** As in restic's issue 4583. */
+    @Test
+    void aRuleThatTakesCurrentObjectsOfflineIsNamed() {
+        String rule = RULE.replace(
+                "</Filter>", "</Filter><Transition><Days>0</Days><StorageClass>GLACIER</StorageClass></Transition>");
+        assertThat(judge("", rule)).contains("remove its Transition");
+        assertThat(judge("", rule.replace("GLACIER", "GLACIER_IR"))).isEmpty();
+        assertThat(judge("", rule.replace("Transition", "NoncurrentVersionTransition")))
+                .isEmpty();
+        assertThat(judge("", rule.replace("venue/", "logs/"))).isEmpty();
+    }
+
     private static String judge(String versioning, String lifecycle) {
         return String.join("\n", BucketRules.judge("s3://bucket/venue/archive/", versioning, lifecycle));
     }
