@@ -40,6 +40,10 @@ final class ProofSchedule implements AutoCloseable {
                             Thread.ofPlatform().daemon().name("calx-proofs").unstarted(work)));
         }
         lastFailed = isIdle ? failed.join() : failed.getNow(lastFailed);
+        if (isDue && isIdle) {
+            // Trials that took longer than the pause would start again at once, and keep the agent from serving.
+            retryNs = Environment.nanoTime() + RETRY_NS;
+        }
         return lastFailed;
     }
 
