@@ -1,12 +1,17 @@
 package org.calx.app.provider;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.internal.address.VenueUrl;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.provider.agent.Provider;
+import org.calx.provider.agent.Site;
 import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.internal.cluster.ClusterSettings;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -66,9 +71,23 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(names = "--simulated", description = "Label the machines as simulated for buyers.")
     private boolean simulated;
 
+    @Option(
+            names = "--servers",
+            split = ",",
+            paramLabel = "ADDRESS:PORT",
+            description = "Join as one cluster the machines on which calx provider serve runs.")
+    private List<String> servers;
+
+    @Option(names = "--key", paramLabel = "FILE", description = "With --servers: the key that they share.")
+    private Path key;
+
     @Override
     public Integer call() {
         boolean priced = price.isGiven();
+        boolean isHead = options.with(provider -> Files.exists(ClusterSettings.file(provider.folder())));
+        if (isHead || servers != null || key != null) {
+            connectServers();
+        }
         boolean hasOutbound = options.with(provider -> outbound.choose(provider, site.site()));
         if (hasOutbound) {
             options.with(provider -> site.site().outboundProblem(provider.tools(), provider.folder()))
@@ -108,5 +127,18 @@ public final class JoinCommand implements Callable<Integer> {
         }
         System.out.println("next: " + (priced ? "" : "calx provider price, then ") + "calx provider run");
         return done.nodes().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    private void connectServers() {
+        if (servers == null || key == null) {
+            throw new UserError(ExitCode.USAGE, "a cluster of servers needs both --servers and --key");
+        }
+        if (!"none".equals(interconnect) || !site.site().equals(Site.local(0))) {
+            throw new UserError(
+                    ExitCode.USAGE,
+                    "--servers measures the machines; leave out --interconnect, --engine, --cores and --telemetry");
+        }
+        interconnect = options.with(provider -> provider.connectServers(servers, key.toAbsolutePath()));
+        System.out.println("measured between the servers: " + interconnect);
     }
 }

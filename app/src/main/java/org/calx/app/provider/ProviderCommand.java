@@ -14,6 +14,7 @@ import picocli.CommandLine.Spec;
             SelfTestCommand.class,
             InspectCommand.class,
             GradeCommand.class,
+            ServeNodeCommand.class,
             JoinCommand.class,
             ProviderPriceCommand.class,
             RunAgentCommand.class,

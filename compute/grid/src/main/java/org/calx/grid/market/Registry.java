@@ -112,6 +112,9 @@ public final class Registry {
                                     "the token is unknown, used or expired, or the key that made it is revoked; create a new one"));
             grid.providers.onJoin(grid.account(cluster.accountId));
             grid.agents.put(cluster.secretDigest, grid.clusters.add(cluster));
+        } else if ("servers".equals(cluster.engine)) {
+            // Their network is measured whenever they join.
+            grid.changed(cluster).interconnect = Texts.line(join.interconnect());
         }
         return new Joined(
                 cluster.id,

@@ -15,9 +15,11 @@ import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Measurement;
+import org.calx.provider.internal.cluster.ClusterEngine;
 
 /**
  * Measures this machine: its GPUs in the pinned image, or failing that with the machine's own PyTorch.
@@ -86,6 +88,22 @@ record Grader(Tools tools, Path folder, Site site) {
         }
         LOG.log(Level.WARNING, "jobs lack PyTorch, so the grade is measured outside the sandbox and cannot be checked");
         return outside(machine);
+    }
+
+    /** Measures this machine or a cluster's servers, except those that were measured after this time. */
+    void renew(long dueS) {
+        Probe probe = site.probe(tools, folder);
+        if (probe instanceof ClusterProbe(ClusterEngine engine)) {
+            engine.nodes().stream()
+                    .filter(node -> node.availability() == Engine.Availability.UP)
+                    .forEach(node -> engine.hardware(node.name()).measure(dueS));
+        } else if (probe instanceof LocalProbe
+                && (dueS == Long.MAX_VALUE
+                        || probe.measurement(LocalEngine.NODE)
+                                .filter(old -> old.measuredS() > dueS)
+                                .isEmpty())) {
+            Disk.save(Disk.folder(folder, "rwx------").resolve(FolderProbe.GRADE), measure());
+        }
     }
 
     private Measurement outside(Machine machine) {

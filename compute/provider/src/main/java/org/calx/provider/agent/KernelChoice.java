@@ -63,7 +63,7 @@ record KernelChoice(Tools tools, Path folder) {
     }
 
     private void requireIdleMachine(Site site, String option) {
-        if (!"local".equals(site.engineName()) || !Machine.isRoot()) {
+        if (!"local".equals(site.engineName(folder)) || !Machine.isRoot()) {
             throw new UserError(ExitCode.USAGE, option + " needs --engine local and root");
         }
         if (!site.engine(tools, folder).held().isEmpty()) {

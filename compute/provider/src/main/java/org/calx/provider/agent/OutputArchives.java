@@ -24,6 +24,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Disk;
 import org.calx.provider.agent.internal.Launcher;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.internal.cluster.RemotePacker;
 
 /** The tar archives of one attempt's outputs and volumes: files in the agent's folder once they are packed, and streams from the working folder before. */
 final class OutputArchives {
@@ -153,7 +154,7 @@ final class OutputArchives {
     private <T> Optional<T> stream(String kind, ProcessBuilder packer, Reader<T> reader)
             throws IOException, InterruptedException {
         Process process = Environment.transport(Launcher.class)
-                .orElse(ProcessBuilder::start)
+                .orElse(RemotePacker::start)
                 .start(packer);
         FutureTask<Optional<T>> reading = start(() -> readUnlessEmpty(process.getInputStream(), reader));
         FutureTask<Optional<byte[]>> errors =

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Check;
@@ -23,6 +24,7 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.TrialImage;
+import org.calx.provider.internal.cluster.ClusterEngine;
 import org.calx.provider.internal.vm.Vfio;
 
 /**
@@ -84,20 +86,25 @@ record Proofs(Tools tools, Engine engine, Path folder) {
 
     /** Runs the proofs on the first node that is up, and saves what failed. On Kubernetes, the plain trial is a container's already. */
     List<Check> run() {
+        return run(_ -> true);
+    }
+
+    /** The same for some features. The servers of a cluster prove their own. */
+    List<Check> run(Predicate<String> isWanted) {
         Optional<Engine.Node> node = engine.nodes().stream()
                 .filter(each -> each.availability() == Engine.Availability.UP)
                 .findFirst();
-        if (node.isEmpty() || engine instanceof KubernetesEngine) {
+        if (node.isEmpty() || engine instanceof KubernetesEngine || engine instanceof ClusterEngine) {
             return List.of();
         }
         if (node.get().gpus() > 0 && !new Vfio(tools).claimed().isEmpty()) {
             // A trial cannot share a GPU with a tenant's guest, so the last results stand.
             return List.of();
         }
-        if (engine instanceof LocalEngine && Machine.isRoot()) {
+        if (engine instanceof LocalEngine && Machine.isRoot() && isWanted.test(Syncing.SSH)) {
             fetchSsh();
         }
-        Set<String> features = engine.features();
+        Set<String> features = engine.features().stream().filter(isWanted).collect(Collectors.toSet());
         Map<String, String> failures = new TreeMap<>();
         List<Check> checks = new ArrayList<>();
         boolean hasDevices = node.get().gpus() > 0 && !isSimulated();

@@ -179,7 +179,7 @@ public record Provider(Tools tools, Path folder) {
                     Membership.key(folder).publicKey().hex(),
                     listing.name(),
                     listing.region(),
-                    site.engineName(),
+                    site.engineName(folder),
                     listing.interconnect(),
                     listing.simulated()));
             Disk.save(Membership.file(folder), new Membership(url, secret, site, joined));
@@ -199,24 +199,24 @@ public record Provider(Tools tools, Path folder) {
         }
     }
 
-    /** Measures a single machine whose grade is missing or in its last week. A cluster's nodes are measured on the nodes. */
+    /** Measures the machines whose grades are missing or in their last week, except under Slurm and Kubernetes. */
     void renewGrade(Site site) {
         Instant due = Environment.now().minus(Grading.VALIDITY).plus(Duration.ofDays(7));
-        if (site.probe(tools, folder) instanceof LocalProbe probe
-                && probe.measurement(LocalEngine.NODE)
-                        .filter(old -> old.measuredS() > due.getEpochSecond())
-                        .isEmpty()) {
-            regrade(site);
-        }
+        new Grader(tools, folder, site).renew(due.getEpochSecond());
     }
 
-    /** Measures a single machine now. */
     void regrade(Site site) {
-        if (site.probe(tools, folder) instanceof LocalProbe) {
-            Disk.save(
-                    Disk.folder(folder, "rwx------").resolve(FolderProbe.GRADE),
-                    new Grader(tools, folder, site).measure());
-        }
+        new Grader(tools, folder, site).renew(Long.MAX_VALUE);
+    }
+
+    /** Makes this the head of some servers, and returns their measured interconnect. Internal: not a supported API. */
+    public String connectServers(List<String> servers, Path keyFile) {
+        return new ClusterSetup(tools, folder).connect(servers, keyFile);
+    }
+
+    /** Runs this machine as a server of a cluster, until the process ends. Internal: not a supported API. */
+    public void serve(int cores, String address, Path keyFile, Runnable onReady) {
+        new ClusterServer(tools, folder, cores).serve(address, keyFile, onReady);
     }
 
     /**
@@ -386,7 +386,7 @@ public record Provider(Tools tools, Path folder) {
                 .toList();
     }
 
-    private static void require(List<Check> checks) {
+    static void require(List<Check> checks) {
         checks.stream()
                 .filter(check -> check.status() == Check.Status.FAIL)
                 .findFirst()

@@ -17,7 +17,9 @@ import org.calx.provider.telemetry.ToolOutput;
  */
 record Reading(List<Report> reports, List<String> gaps, String driverFault) {
     /** A kernel log that was read, and has no event of the driver. */
-    static final Report QUIET_KERNEL = ToolOutput.parse("NVRM: nothing");
+    static final String QUIET_LOG = "NVRM: nothing";
+
+    static final Report QUIET_KERNEL = ToolOutput.parse(QUIET_LOG);
 
     Reading(List<Report> reports, List<String> gaps) {
         this(reports, gaps, null);

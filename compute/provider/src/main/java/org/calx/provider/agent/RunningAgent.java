@@ -20,6 +20,7 @@ import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.DriverRoot;
+import org.calx.provider.internal.cluster.ClusterEngine;
 
 /** An agent on its own thread. A lock keeps a second one out of its folder. */
 public final class RunningAgent implements AutoCloseable {
@@ -65,7 +66,9 @@ public final class RunningAgent implements AutoCloseable {
         Link link = new Link(rpc, rpc, membership.secret(), membership.joined().clusterId(), Membership.key(folder));
         Agent agent = new Agent(
                 engine,
-                site.probe(provider.tools(), folder),
+                engine instanceof ClusterEngine cluster
+                        ? new ClusterProbe(cluster)
+                        : site.probe(provider.tools(), folder),
                 link,
                 folder,
                 membership.joined().heartbeatS(),
@@ -165,7 +168,7 @@ public final class RunningAgent implements AutoCloseable {
         }
     }
 
-    private static FileChannel lock(Path folder) {
+    static FileChannel lock(Path folder) {
         try {
             FileChannel channel =
                     FileChannel.open(folder.resolve("agent.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);

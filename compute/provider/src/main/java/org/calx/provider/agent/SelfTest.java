@@ -26,10 +26,10 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.internal.CudaProbe;
 
-/** Rents a whole node from its engine as a buyer would, and runs a job on it. @param image null for the provider's own environment */
-record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
+/** Rents whole nodes from their engine as a buyer would, and runs a job on them. @param image null for the provider's own environment */
+record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long leaseId) {
     /** Above every lease of a venue. */
-    private static final long LEASE_ID = 999_999_999_999L;
+    static final long LEASE_ID = 999_999_999_999L;
 
     /** Enough to pull an image of several gigabytes. */
     private static final long MAX_S = 3_600;
@@ -56,6 +56,10 @@ record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
 
     SelfTest(Engine engine, Engine.Node node, String image) {
         this(engine, node, image, LEASE_ID);
+    }
+
+    SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
+        this(engine, List.of(node), image, leaseId);
     }
 
     /** Why a trial job fails on the first node that is up; empty if it passes. The engine must be idle. */
@@ -145,8 +149,10 @@ record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
         Assignment lease = new Assignment(
                 leaseId,
                 "selftest",
-                node.gpus() > 0 ? "GPU" : Enrolment.CPU,
-                List.of(new Slot(node.name(), node.gpus() > 0 ? node.gpus() : node.cores())),
+                nodes.getFirst().gpus() > 0 ? "GPU" : Enrolment.CPU,
+                nodes.stream()
+                        .map(node -> new Slot(node.name(), node.gpus() > 0 ? node.gpus() : node.cores()))
+                        .toList(),
                 nowS,
                 nowS + 2 * maxS,
                 false,
@@ -168,6 +174,7 @@ record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
     }
 
     private List<Check> checks(Optional<String> failure, String output) {
+        Engine.Node node = nodes.getFirst();
         Check job = Check.require(
                 node.name() + " trial job",
                 failure.isEmpty(),
@@ -217,7 +224,8 @@ record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
                 if (live.isEmpty()) {
                     engine.release(leaseId);
                 } else if (System.nanoTime() - deadlineNs > 0) {
-                    throw new ToolException("the trial job on " + node.name() + " does not stop");
+                    throw new ToolException(
+                            "the trial job on " + nodes.getFirst().name() + " does not stop");
                 }
             } catch (ToolException e) {
                 if (System.nanoTime() - deadlineNs > 0) {

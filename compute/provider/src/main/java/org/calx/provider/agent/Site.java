@@ -14,6 +14,8 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.engine.slurm.SlurmEngine;
 import org.calx.provider.engine.slurm.SlurmSettings;
+import org.calx.provider.internal.cluster.ClusterEngine;
+import org.calx.provider.internal.cluster.ClusterSettings;
 
 /**
  * The machines that a provider rents out. With neither {@code slurm} nor {@code kubernetes}, it is this machine.
@@ -38,7 +40,10 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
                 .map(check -> "internet access for jobs needs " + check.required() + "; remedy: " + check.remedy());
     }
 
-    String engineName() {
+    String engineName(Path folder) {
+        if (Disk.exists(ClusterSettings.file(folder))) {
+            return "servers";
+        }
         return slurm != null ? "slurm" : kubernetes != null ? "kubernetes" : "local";
     }
 
@@ -50,7 +55,8 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     /** One for the agent's own jobs. On one machine it shares the images of {@link #engine(Tools, Path)}. */
     Engine trialEngine(Tools tools, Path folder) {
         Path own = Disk.folder(Disk.folder(folder, "rwx------").resolve("selftest"), "rwx------");
-        return engine(tools, folder, "local".equals(engineName()) ? folder.resolve("trials") : own.resolve("leases"));
+        return engine(
+                tools, folder, "local".equals(engineName(folder)) ? folder.resolve("trials") : own.resolve("leases"));
     }
 
     /** The file that marks a cluster as selling physical cores. One that joined without it goes on selling each thread. */
@@ -71,6 +77,10 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     private Engine engine(Tools tools, Path folder, Path leases) {
+        Optional<ClusterSettings> cluster = Disk.load(ClusterSettings.file(folder), ClusterSettings.class);
+        if (cluster.isPresent()) {
+            return new ClusterEngine(tools, folder.resolve("leases"), cluster.get());
+        }
         if (slurm != null) {
             return new SlurmEngine(tools, leases, slurm);
         }
@@ -80,6 +90,9 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     Probe probe(Tools tools, Path folder) {
+        if (Disk.exists(ClusterSettings.file(folder))) {
+            return new ClusterProbe((ClusterEngine) engine(tools, folder));
+        }
         return telemetry != null ? new FolderProbe(telemetry) : new LocalProbe(tools, folder, cores > 0);
     }
 }

@@ -8,6 +8,8 @@ final class Scripts {
      */
     static final String RUN = FolderScripts.RESTORE + FolderScripts.FINISH + """
             job=$1; shift; parts=$*
+            # On a cluster of servers, this sets the ranks and waits until all nodes are ready.
+            [ ! -f "$job/cluster.sh" ] || . "$job/cluster.sh"
             export HOME="${CALX_HOME:-$PWD}" CALX_NODE_RANK="${SLURM_NODEID:-${CALX_NODE_RANK:-0}}"
             [ -n "$CALX_HOME" ] || PATH=$HOME/.local/bin:$PATH
             set -- ${CALX_NODE_IPS:-127.0.0.1}

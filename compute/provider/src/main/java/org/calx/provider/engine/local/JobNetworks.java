@@ -1,5 +1,6 @@
 package org.calx.provider.engine.local;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -7,6 +8,7 @@ import java.util.stream.Stream;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
+import org.calx.provider.internal.network.PrivateNetwork;
 
 /**
  * The {@link Outbound} networks of a lease. Each job has its own, so that a port, and so a URL, belongs to one job.
@@ -22,8 +24,28 @@ record JobNetworks(Tools tools, Path home) {
         });
     }
 
-    /** The namespace for a job that is about to start, if the lease has a network. Those of ended jobs are closed. */
-    Optional<Path> open(LocalRun run) {
+    /** The namespace for a job that is about to start, if it has peers or the lease has a network. */
+    Optional<Path> open(LocalRun run, Optional<PrivateNetwork> peers) {
+        Optional<Path> outbound = openOutbound(run);
+        if (peers.isEmpty()) {
+            return outbound;
+        }
+        Path namespace = outbound.orElseGet(() -> {
+            runs().filter(other -> !other.isRunning()).forEach(this::close);
+            Disk.write(privateNamespace(run), "");
+            tools.run("unshare", "--net=" + privateNamespace(run), "true");
+            return privateNamespace(run);
+        });
+        peers.get().attach(tools, namespace);
+        return Optional.of(namespace);
+    }
+
+    private static Path privateNamespace(LocalRun run) {
+        return run.folder().resolve("private-net");
+    }
+
+    /** Those of ended jobs are closed. */
+    private Optional<Path> openOutbound(LocalRun run) {
         return Disk.load(setting(), String[].class).flatMap(blocked -> {
             runs().filter(other -> !other.isRunning()).forEach(this::close);
             Outbound outbound = new Outbound(tools, Disk.folder(run.folder(), "rwx------"));
@@ -34,6 +56,10 @@ record JobNetworks(Tools tools, Path home) {
 
     void close(LocalRun run) {
         new Outbound(tools, run.folder()).close();
+        if (Files.exists(privateNamespace(run)) && !run.isRunning()) {
+            tools.attempt(List.of("umount", "--lazy", privateNamespace(run).toString()), "");
+            Disk.delete(privateNamespace(run));
+        }
     }
 
     void closeAll() {

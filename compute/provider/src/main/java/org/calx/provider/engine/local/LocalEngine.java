@@ -79,7 +79,7 @@ public final class LocalEngine implements Engine {
 
     @Override
     public void allowOutbound(List<String> blockedNetworks) {
-        blocked = List.copyOf(blockedNetworks);
+        blocked = blockedNetworks == null ? null : List.copyOf(blockedNetworks);
     }
 
     @Override

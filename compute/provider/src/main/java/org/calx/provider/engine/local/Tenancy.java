@@ -1,5 +1,6 @@
 package org.calx.provider.engine.local;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,8 @@ import org.calx.provider.engine.Scratch;
 import org.calx.provider.internal.CudaProbe;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
+import org.calx.provider.internal.network.InfiniBand;
+import org.calx.provider.internal.network.PrivateNetwork;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.internal.vm.Vfio;
 
@@ -49,7 +52,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     void start(Job job, LocalRun run, List<Integer> units, String imageId) {
         scratch().stage(job);
         run.assign(units);
-        if (units.size() < holding.units().size()) {
+        if (units.size() < holding.units().size() || resumesWithPeers(run)) {
             scratch().separate(job.key());
         }
         if (imageId != null || hasOwnKernel()) {
@@ -73,7 +76,12 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     private void startSandbox(LocalRun run, Path files, List<Integer> units, List<String> program) {
         Workspace space = workspace(run);
         login(run).create();
-        List<String> command = sandbox(run, files, space, units, networks().open(run));
+        List<String> command = sandbox(run, files, space, units, networks().open(run, peers(run)));
+        rdmaDevices(run, units).forEach((inside, device) -> {
+            command.addAll(Sandbox.words(
+                    "--perms 0755 --dir /dev/infiniband --ro-bind-try /etc/libibverbs.d /etc/libibverbs.d"));
+            command.addAll(List.of("--dev-bind", device.toString(), inside));
+        });
         installProbe(run).ifPresent(java -> command.addAll(List.of("--ro-bind", java, CudaProbe.JAVA_HOME)));
         if (ssh().isOwn()) {
             command.addAll(List.of("--ro-bind", login(run).server().toString(), Login.SERVER_FOLDER));
@@ -93,6 +101,25 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         return Optional.of(System.getProperty("java.home"));
     }
 
+    private Optional<PrivateNetwork> peers(LocalRun run) {
+        Path file = scratch().files(run.job()).resolve(PrivateNetwork.FILE);
+        return Files.exists(file) ? Disk.load(file, PrivateNetwork.class) : Optional.empty();
+    }
+
+    /** All nodes must resume from the same checkpoint, so none may find what its last attempt wrote after that. */
+    private boolean resumesWithPeers(LocalRun run) {
+        Path outputs = scratch().files(run.job()).resolve("outputs");
+        return run.job().attempt() > 1
+                && peers(run).isPresent()
+                && outputs.toFile().length() > 0;
+    }
+
+    /** An adapter cannot be divided, so only a job that has the whole machine gets it. */
+    private Map<String, Path> rdmaDevices(LocalRun run, List<Integer> units) {
+        boolean isWhole = units.size() == machine.units();
+        return isWhole && peers(run).isPresent() && !hasOwnKernel() ? InfiniBand.devices(tools) : Map.of();
+    }
+
     private boolean hasOwnKernel() {
         return new OwnKernel(home.getParent().getParent()).isOn()
                 || hypervisor().isOn();
@@ -106,6 +133,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
             LocalRun run, Path files, List<Integer> units, String imageId, List<String> program) {
         List<Integer> cores = machine.coresOf(units);
         GpuAccess gpus = machine.access(tools, units);
+        gpus.devices().putAll(rdmaDevices(run, units));
         Workspace space = workspace(run);
         Podman.Limits limits = new Podman.Limits(
                 space.ids(),
@@ -113,7 +141,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 memoryBytes(units.size()),
                 machine.maxProcesses() * cores.size(),
                 gpus,
-                networks().open(run),
+                networks().open(run, peers(run)),
                 units.isEmpty());
         Image image = imageId == null ? HostImage.create(home.getParent().getParent()) : containers.inspect(imageId);
         if (imageId != null && run.diskId().isEmpty()) {

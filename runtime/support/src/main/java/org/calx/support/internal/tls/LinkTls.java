@@ -1,4 +1,4 @@
-package org.calx.venue.internal.link;
+package org.calx.support.internal.tls;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -32,10 +32,10 @@ import org.calx.app.UserError;
  * TLS in which each end proves that it has the same Ed25519 key. The JDK has no pre-shared keys, so both present a certificate of that key and trust
  * no other. Its names and dates mean nothing.
  */
-final class LinkTls {
-    private static final String KEY = "link";
+public final class LinkTls {
+    public static final String PROTOCOL = "TLSv1.3";
 
-    static final String PROTOCOL = "TLSv1.3";
+    private static final String KEY = "link";
     private static final byte[] ED25519 = HexFormat.of().parseHex("300506032b6570");
     private static final byte[] COMMON_NAME = HexFormat.of().parseHex("0603550403");
     private static final int INTEGER = 0x02;
@@ -49,7 +49,7 @@ final class LinkTls {
     private LinkTls() {}
 
     /** The context for both ends. @throws UserError if the file holds no such key */
-    static SSLContext context(Path keyFile) {
+    public static SSLContext context(Path keyFile) {
         try {
             Certificate certificate = CertificateFactory.getInstance("X.509")
                     .generateCertificate(new ByteArrayInputStream(certificate(SigningKey.load(keyFile))));
@@ -75,7 +75,7 @@ final class LinkTls {
     }
 
     /** The context of a client that has only the server's public key. */
-    static SSLContext pinned(byte[] publicKey) {
+    public static SSLContext pinned(byte[] publicKey) {
         try {
             SSLContext context = SSLContext.getInstance(PROTOCOL);
             context.init(null, new TrustManager[] {new SameKey(encoded(publicKey), "the token names")}, null);

@@ -1,0 +1,48 @@
+package org.calx.app.provider;
+
+import java.nio.file.Path;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code calx provider serve}. */
+@Command(name = "serve", description = "Run this machine as one server of a cluster, which joins with --servers.")
+final class ServeNodeCommand implements Runnable {
+    @Mixin
+    private ProviderOptions options;
+
+    @Mixin
+    private GradeImageOption gradeImage;
+
+    @Option(
+            names = "--listen",
+            required = true,
+            paramLabel = "ADDRESS:PORT",
+            description = "This server's place in the private network of the cluster.")
+    private String address;
+
+    @Option(
+            names = "--key",
+            required = true,
+            paramLabel = "FILE",
+            description = "The key that all servers share. It is created if it is missing.")
+    private Path key;
+
+    @Option(names = "--cores", paramLabel = "N", description = "Sell this many cores instead of the GPUs.")
+    private int cores;
+
+    @Override
+    public void run() {
+        if (cores < 0) {
+            throw new UserError(ExitCode.USAGE, "--cores must be positive");
+        }
+        options.with(provider -> {
+            gradeImage
+                    .applyTo(provider)
+                    .serve(cores, address, key.toAbsolutePath(), () -> System.out.println("serving at " + address));
+            return null;
+        });
+    }
+}

@@ -1,0 +1,325 @@
+package org.calx.provider.internal.cluster;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
+import org.calx.api.internal.env.Environment;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Check;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.engine.Job;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.engine.LogFile;
+import org.calx.provider.engine.Run;
+import org.calx.provider.engine.Scratch;
+import org.calx.provider.internal.network.PrivateNetwork;
+
+/** Rents out several servers. Every node of a job gets its files, and the first returns its outputs. A lease runs one job at a time. */
+public final class ClusterEngine implements Engine {
+    private static final String GANG = "gang.json";
+
+    private final Tools tools;
+    private final Path folder;
+    private final ClusterSettings settings;
+    private final Placements placements;
+    private final Map<String, Server> servers = new TreeMap<>();
+    private final Map<JobKey, List<Future<?>>> copies = new HashMap<>();
+    /** Null unless jobs may connect to the internet. */
+    private List<String> blocked;
+
+    /** An engine that keeps its leases in this folder. */
+    public ClusterEngine(Tools tools, Path folder, ClusterSettings settings) {
+        this.tools = tools;
+        this.folder = folder;
+        this.settings = settings;
+        placements = new Placements(folder.resolve("placements"));
+        settings.servers().stream()
+                .map(address -> new Server(address, settings.keyFile()))
+                .forEach(server -> servers.put(server.name, server));
+    }
+
+    /** A node's hardware. Its methods fail while the server does not answer. */
+    public ServerHardware hardware(String node) {
+        return server(node).hardware;
+    }
+
+    @Override
+    public List<Check> checks() {
+        List<Check> checks = new ArrayList<>();
+        for (Node node : nodes()) {
+            boolean answers = server(node.name()).answers();
+            checks.add(Check.advise(
+                    node.name() + " server",
+                    answers,
+                    answers ? "it answers" : node.reason(),
+                    "it answers",
+                    "run calx provider serve on it, with the same key"));
+            if (answers) {
+                server(node.name())
+                        .jobs
+                        .checks(blocked)
+                        .forEach(check -> checks.add(new Check(
+                                check.name() + " on " + node.name(),
+                                check.status(),
+                                check.found(),
+                                check.required(),
+                                check.remedy())));
+            }
+        }
+        return checks;
+    }
+
+    @Override
+    public Set<String> features() {
+        Set<String> features = new HashSet<>(settings.features());
+        if (blocked != null) {
+            features.add(Syncing.NETWORK);
+        }
+        return features;
+    }
+
+    @Override
+    public void allowOutbound(List<String> blockedNetworks) {
+        blocked = List.copyOf(blockedNetworks);
+    }
+
+    @Override
+    public List<Node> nodes() {
+        servers.values().forEach(server -> server.refresh(settings.headId()));
+        return servers.values().stream()
+                .map(server -> server.node(settings.features()))
+                .toList();
+    }
+
+    @Override
+    public long diskMib(String node) {
+        return server(node).state().diskMib();
+    }
+
+    @Override
+    public void drain(String node, String reason) {
+        server(node).engine.drain(node, reason);
+    }
+
+    @Override
+    public void resume(String node) {
+        server(node).engine.resume(node);
+    }
+
+    @Override
+    public void hold(Assignment lease) {
+        Disk.folder(home(lease.leaseId()), "rwx------");
+        // A tenant that could reach any address of a server could send packets into the networks of other jobs.
+        List<String> closed = blocked == null
+                ? null
+                : Stream.concat(
+                                blocked.stream(),
+                                servers.values().stream().flatMap(server -> server.state().networks().stream()))
+                        .distinct()
+                        .toList();
+        for (Slot slot : lease.slots()) {
+            placements.hold(server(slot.node()), Engine.withSlots(lease, List.of(slot)), closed);
+        }
+        servers.values().stream()
+                .filter(server -> !nodesOf(lease).contains(server.name))
+                .forEach(server -> placements.release(server, lease.leaseId()));
+    }
+
+    @Override
+    public Set<Long> held() {
+        return Placements.leasesIn(folder);
+    }
+
+    @Override
+    public void release(long leaseId) {
+        servers.values().forEach(server -> placements.release(server, leaseId));
+        copies.keySet().removeIf(job -> job.leaseId() == leaseId);
+        new Scratch(tools, home(leaseId), null).wipe();
+    }
+
+    @Override
+    public boolean submit(Assignment lease, Job job) {
+        return submit(lease, job, null);
+    }
+
+    @Override
+    public boolean submit(Assignment lease, Job job, String image) {
+        if (gang(job.key()).isPresent()) {
+            return true;
+        }
+        List<String> nodes = nodesOf(lease);
+        if (gangs(lease.leaseId()).anyMatch(other -> !other.hasEnded) || !distribute(job, nodes)) {
+            return false;
+        }
+        int port = ClusterSettings.address(settings.servers().getFirst()).getPort();
+        int networkId = networkId(job.key());
+        Gang gang = new Gang();
+        boolean hasAll = true;
+        for (String node : nodes) {
+            hasAll &= server(node)
+                    .jobs
+                    .start(job.order(), image, new PrivateNetwork(networkId, port, nodes, nodes.indexOf(node)));
+            gang.logOffsets.put(node, 0L);
+        }
+        if (hasAll) {
+            gang.job = job.key();
+            gang.units = lease.slots().stream().mapToInt(Slot::units).sum();
+            gang.seenS = Environment.now().getEpochSecond();
+            save(gang);
+            new Scratch(tools, inbox(job.key()), null).wipe();
+        }
+        return hasAll;
+    }
+
+    private int networkId(JobKey job) {
+        Path file = home(job).resolve("network-id.json");
+        if (!Disk.exists(file)) {
+            Disk.save(file, Environment.secureRandom().nextInt(1, PrivateNetwork.MAX_ID));
+        }
+        return Disk.load(file, Integer.class).orElseThrow();
+    }
+
+    /** Copies a job's files to its nodes in the background, and returns whether all have them. */
+    private boolean distribute(Job job, List<String> nodes) {
+        Path inbox = inbox(job.key());
+        List<Future<?>> tasks = copies.computeIfAbsent(job.key(), _ -> nodes.stream()
+                .<Future<?>>map(node -> {
+                    FutureTask<?> task = new FutureTask<>(
+                            new InboxCopy(new Server(server(node).address, settings.keyFile()), job, inbox));
+                    Wire.inBackground(task);
+                    return task;
+                })
+                .toList());
+        if (!tasks.stream().allMatch(Future::isDone)) {
+            return false;
+        }
+        for (Future<?> task : tasks) {
+            if (task.state() == Future.State.FAILED) {
+                copies.remove(job.key());
+                throw task.exceptionNow() instanceof InvalidJobException e
+                        ? e
+                        : new ToolException("cannot copy the job's files: "
+                                + task.exceptionNow().getMessage());
+            }
+        }
+        return true;
+    }
+
+    @Override
+    public void cancel(JobKey job) {
+        gang(job).ifPresent(gang -> {
+            gang.stop(Run.State.CANCELLED, 0);
+            save(gang);
+        });
+    }
+
+    @Override
+    public List<Run> runs() {
+        for (Server server : servers.values()) {
+            server.refresh(settings.headId());
+            placements.releaseOld(server);
+        }
+        List<Gang> gangs = held().stream().flatMap(this::gangs).toList();
+        for (Gang gang : gangs) {
+            if (!gang.hasEnded) {
+                LogFile log = logFile(gang.job).orElseThrow();
+                gang.advance(this::server, log.path());
+                log.punch(tools);
+                save(gang);
+            }
+        }
+        // The agent keeps the working folder of a job's first run in this list, which must be the latest.
+        return gangs.stream()
+                .map(Gang::run)
+                .sorted(Comparator.comparingInt(run -> -run.job().attempt()))
+                .toList();
+    }
+
+    @Override
+    public Optional<Wait> waiting(JobKey job) {
+        return Optional.of(new Wait(Wait.Cause.PROGRESS, "its nodes are being prepared"));
+    }
+
+    @Override
+    public boolean lacksContainer(JobKey job) {
+        return gang(job).filter(gang -> gang.startS == null).isPresent();
+    }
+
+    @Override
+    public byte[] log(JobKey job, long offset, int maxBytes) {
+        return Disk.read(logFile(job).orElseThrow().path(), offset, maxBytes);
+    }
+
+    @Override
+    public Optional<LogFile> logFile(JobKey job) {
+        return Optional.of(new LogFile(home(job).resolve("log")));
+    }
+
+    @Override
+    public Path inbox(JobKey job) {
+        return Disk.folder(home(job).resolve("inbox"), "rwx------");
+    }
+
+    @Override
+    public ProcessBuilder packer(JobKey job) {
+        Gang gang = gang(job).orElseThrow(() -> new ToolException(job.name() + " has not started"));
+        Server first = server(Collections.min(gang.logOffsets.keySet()));
+        // The results of a job that has finished are worth waiting for. An interrupted one must start again.
+        return first.isDown() && gang.outcome != Run.State.EXITED
+                ? RemotePacker.ofLostNode()
+                : RemotePacker.of(first, settings.keyFile(), job);
+    }
+
+    @Override
+    public void clear(JobKey job) {
+        servers.values().stream()
+                .filter(server -> server.answers() && placements.isWanted(server, job.leaseId()))
+                .forEach(server -> server.engine.clear(job));
+    }
+
+    private static List<String> nodesOf(Assignment lease) {
+        return lease.slots().stream().map(Slot::node).sorted().toList();
+    }
+
+    private Server server(String node) {
+        return Optional.ofNullable(servers.get(node))
+                .orElseThrow(() -> new ToolException(node + " has left the cluster"));
+    }
+
+    private Stream<Gang> gangs(long leaseId) {
+        return Disk.list(home(leaseId)).stream().flatMap(job -> Disk.load(job.resolve(GANG), Gang.class).stream());
+    }
+
+    private Optional<Gang> gang(JobKey job) {
+        return Disk.load(home(job).resolve(GANG), Gang.class);
+    }
+
+    private void save(Gang gang) {
+        Disk.save(home(gang.job).resolve(GANG), gang);
+    }
+
+    private Path home(long leaseId) {
+        return folder.resolve(Long.toString(leaseId));
+    }
+
+    private Path home(JobKey job) {
+        return home(job.leaseId()).resolve(job.name());
+    }
+}

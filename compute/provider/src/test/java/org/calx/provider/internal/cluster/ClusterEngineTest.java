@@ -1,0 +1,195 @@
+package org.calx.provider.internal.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.JobOrder;
+import org.calx.grid.protocol.Work.Metering;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.provider.Disk;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Job;
+import org.calx.provider.engine.Run;
+import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.engine.local.Machine;
+import org.calx.provider.internal.TrialImage;
+import org.calx.provider.internal.vm.Hypervisor;
+import org.calx.testkit.process.Launcher;
+import org.calx.testkit.process.Poll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Jobs across two servers, without a venue. */
+class ClusterEngineTest {
+    /** The first node answers with its lease's word, which the second prints. */
+    private static final String GREET = """
+        [ $NODE_RANK = 0 ] || { until cat </dev/tcp/$MASTER_ADDR/7000; do sleep 1; done 2>/dev/null; exit; }
+        perl -MIO::Socket::INET -e '$s = IO::Socket::INET->new(LocalPort => 7000, Listen => 1); $s->accept->print("%s") while 1'
+        """;
+
+    @TempDir
+    private Path folder;
+
+    private Tools tools = Tools.system();
+    private final Machine machine = new Machine(Machine.detect(2).cores(), List.of(), 1024, 200);
+
+    @BeforeEach
+    void requireNamespaces() {
+        assumeTrue(
+                Machine.isRoot()
+                        && machine.cores().size() == 2
+                        && tools.find("bridge").isPresent(),
+                "needs root, two cores and iproute2");
+        assumeTrue(
+                tools.attempt(List.of("unshare --net ip link add type vxlan id 1".split(" ")), "")
+                                .status()
+                        == 0,
+                "needs VXLAN");
+    }
+
+    @Test
+    void twoTenantsHaveTheSameAddressesAndReachOnlyTheirOwnNodes() throws Exception {
+        TwoServers.run(tools, folder, machine, head -> {
+            Engine engine = head.get();
+            for (long leaseId = 1; leaseId <= 2; leaseId++) {
+                Job job = job(leaseId, GREET.formatted("word " + leaseId));
+                submit(engine, hold(engine, leaseId, 1), job, null);
+                Poll.slowlyUntil(
+                        "an answer",
+                        () -> !engine.runs().isEmpty() && !log(engine, job).isEmpty());
+                assertThat(log(engine, job)).isEqualTo("word " + leaseId);
+            }
+        });
+    }
+
+    @Test
+    void aJobStartsOnAllNodesOrNoneAndEndsWithItsFirstFailure() throws Exception {
+        TwoServers.run(tools, folder, machine, head -> {
+            Engine engine = head.get();
+            Assignment lease = hold(engine, 1, 1);
+            Job abandoned = job(1, "touch ran");
+            engine.drain(TwoServers.NODES.getLast(), "repair");
+            Path started = folder.resolve(
+                    TwoServers.NODES.getFirst() + "/leases/1/" + abandoned.key().name() + "/start");
+            Poll.slowlyUntil(
+                    "the first node is ready", () -> !engine.submit(lease, abandoned) && Files.exists(started));
+            assertThat(engine.runs()).isEmpty();
+            engine.resume(TwoServers.NODES.getLast());
+
+            String command = "[ $NODE_RANK = 0 ] || exec sleep infinity; ls; echo $CALX_NODE_IPS; exit 3";
+            Job job = new Job(new JobOrder(2, 1, 1, "job", "", command, Map.of(), 0, "", 0), null, 0);
+            submit(engine, lease, job, null);
+
+            Engine restarted = head.get();
+            assertThat(awaitEnd(restarted)).returns(3, Run::exitCode).returns(2, Run::units);
+            assertThat(log(restarted, job)).startsWith("10.0.4.1 10.0.4.2\n");
+        });
+    }
+
+    /** The adapters are null devices. */
+    @Test
+    void wholeNodesHaveTheirInfiniBandDevices() throws Exception {
+        tools.run(List.of("sh", "-es", folder.toString()), """
+            cd "$1"; mkdir -p dev/infiniband
+            for device in uverbs0 uverbs1 umad0; do mknod -m 666 dev/infiniband/$device c 1 3; done
+            for pair in 0=InfiniBand 1=Ethernet; do
+              verbs=sys/class/infiniband_verbs/uverbs${pair%=*} port=sys/class/infiniband/mlx${pair%=*}/ports/1
+              mkdir -p $verbs $port; echo mlx${pair%=*} >$verbs/ibdev; echo ${pair#*=} >$port/link_layer
+            done
+            """);
+        TwoServers.run(tools.with("CALX_DRIVER_ROOT", folder.toString()), folder, machine, head -> {
+            Engine engine = head.get();
+            Job job = job(1, "ls /dev/infiniband");
+            submit(engine, hold(engine, 1, 2), job, null);
+            awaitEnd(engine);
+            assertThat(log(engine, job)).isEqualTo("uverbs0\nuverbs0\n");
+        });
+    }
+
+    @Test
+    void containersHaveRanksAndTheNetwork() throws Exception {
+        assumeTrue(
+                new LocalEngine(tools, folder.resolve("leases"), machine)
+                        .features()
+                        .contains(Syncing.IMAGE),
+                "needs Podman");
+        TwoServers.run(tools, folder, machine, head -> {
+            Engine engine = head.get();
+            Job job = job(1, "echo $NODE_RANK /sys/class/net/c*");
+            submit(engine, hold(engine, 1, 1), job, TrialImage.NAME);
+            awaitEnd(engine);
+            assertThat(log(engine, job).lines())
+                    .containsExactlyInAnyOrder("0 /sys/class/net/calx0", "1 /sys/class/net/calx0");
+        });
+    }
+
+    @Test
+    @Tag("long")
+    @Timeout(value = 20, unit = TimeUnit.MINUTES)
+    void twoGuestsExchangeDataByRdmaVerbs() throws Exception {
+        assumeTrue(tools.find("apt-get").isPresent(), "needs Debian");
+        tools = new Tools(tools.environment(), Duration.ofMinutes(10));
+        tools = tools.with(
+                "CALX_GUEST_ROOT",
+                tools.run(Launcher.root()
+                                .resolve("testing/compute/guest-kernel.sh")
+                                .toString())
+                        .strip());
+        TwoServers.NODES.forEach(node -> new Hypervisor(tools, Disk.folder(folder.resolve(node), "rwx------"))
+                .choose(Hypervisor.Mode.KVM_OR_EMULATION));
+        TwoServers.run(tools, folder, machine, head -> {
+            Engine engine = head.get();
+            Job job = job(1, """
+                export RDMAV_DRIVERS=rxe
+                [ $NODE_RANK = 1 ] || exec ibv_rc_pingpong -g 1 -n 20 -e -c
+                until ibv_rc_pingpong -g 1 -n 20 -e -c $MASTER_ADDR; do sleep 2; done
+                """);
+            submit(engine, hold(engine, 1, 2), job, null);
+            assertThat(awaitEnd(engine).exitCode()).as(() -> log(engine, job)).isZero();
+            assertThat(log(engine, job).lines())
+                    .filteredOn(line -> line.startsWith("20 iters"))
+                    .hasSize(2);
+            assertThat(log(engine, job)).doesNotContain("invalid data");
+        });
+    }
+
+    private static Assignment hold(Engine engine, long leaseId, int cores) {
+        List<Slot> slots =
+                TwoServers.NODES.stream().map(node -> new Slot(node, cores)).toList();
+        Assignment lease = new Assignment(
+                leaseId, "tenant" + leaseId, Enrolment.CPU, slots, 0, Long.MAX_VALUE, false, Metering.JOB);
+        engine.hold(lease);
+        return lease;
+    }
+
+    private static Job job(long leaseId, String command) {
+        return new Job(new JobOrder(1, 1, leaseId, "job", "", command, Map.of(), 0, "", 0), null, 0);
+    }
+
+    private static void submit(Engine engine, Assignment lease, Job job, String image) {
+        Poll.slowlyUntil("all nodes have the job", () -> engine.submit(lease, job, image));
+    }
+
+    private static Run awaitEnd(Engine engine) {
+        Poll.slowlyUntil("the job has ended", () -> engine.runs().getFirst().hasEnded());
+        return engine.runs().getFirst();
+    }
+
+    private static String log(Engine engine, Job job) {
+        return new String(engine.log(job.key(), 0, 10_000), StandardCharsets.UTF_8);
+    }
+}
