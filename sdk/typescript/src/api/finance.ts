@@ -1,7 +1,7 @@
 // Generated from the API's declarations by GeneratedSdkTest. Do not edit.
 export type Decimal = string;
 export type Account = { account_id: number; allowance: Decimal; withdrawable: Decimal };
-export type AttestedTitle = { title_id: number; gpus: number; attested_gpus: number };
+export type AttestedTitle = { title_id: number; gpus: number; attested_gpus: number; challenge?: LastChallenge };
 export type AuctionView = { ends_s: number; min_bid: Decimal; best_bid?: Decimal };
 export type BidView = { id: number; symbol: string; buyer: number; units: number; price: Decimal };
 export type ClaimView = { drawn: Decimal; repaid: Decimal; written_off: Decimal; outstanding: Decimal; interest_paid: Decimal; arrears: Decimal };
@@ -24,6 +24,7 @@ export type FundOrder = { id: number; symbol: string; amount: Decimal };
 export type FundView = { id: number; symbol: string; product: string; leverage: number; fee: Decimal; dealing_fee: Decimal; nav: Decimal; units: number; tracking_difference: Decimal; positions: Record<string, number>; history: Array<FundDay> };
 export type Holding = { symbol: string; units: number; redeeming: number; investing: Decimal; owed: Decimal };
 export type Info = { agent_id: number; currency: string };
+export type LastChallenge = { proved_units: number; failed_units: number; time_s: number; has_lost_grade: boolean };
 export type LeaseReceivableTerms = { lease: SignedLease; face: Decimal };
 export type LeaseReceivableView = { id: number; state: "pending" | "offered" | "active" | "ended" | "cancelled"; seller: number; investor?: number; lease: ContractView; face: Decimal; quote: ReceivableQuote; price: Decimal; collected: Decimal; arrears: Decimal; written_off: Decimal };
 export type LedgerRecord = { id: number; status: "waiting" | "recorded" | "titled_elsewhere" | "pledged_elsewhere" | "other_lien" | "duplicate" | "too_large"; venue?: string; reason: string; lien_id?: string };

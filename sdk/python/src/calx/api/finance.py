@@ -11,7 +11,7 @@ from typing_extensions import NotRequired, TypedDict
 from calx.request import Price, Request
 
 Account = TypedDict("Account", {"account_id": "int", "allowance": "Decimal", "withdrawable": "Decimal"})
-AttestedTitle = TypedDict("AttestedTitle", {"title_id": "int", "gpus": "int", "attested_gpus": "int"})
+AttestedTitle = TypedDict("AttestedTitle", {"title_id": "int", "gpus": "int", "attested_gpus": "int", "challenge": NotRequired["LastChallenge"]})
 AuctionView = TypedDict("AuctionView", {"ends_s": "int", "min_bid": "Decimal", "best_bid": NotRequired["Decimal"]})
 BidView = TypedDict("BidView", {"id": "int", "symbol": "str", "buyer": "int", "units": "int", "price": "Decimal"})
 ClaimView = TypedDict("ClaimView", {"drawn": "Decimal", "repaid": "Decimal", "written_off": "Decimal", "outstanding": "Decimal", "interest_paid": "Decimal", "arrears": "Decimal"})
@@ -34,6 +34,7 @@ FundOrder = TypedDict("FundOrder", {"id": "int", "symbol": "str", "amount": "Dec
 FundView = TypedDict("FundView", {"id": "int", "symbol": "str", "product": "str", "leverage": "int", "fee": "Decimal", "dealing_fee": "Decimal", "nav": "Decimal", "units": "int", "tracking_difference": "Decimal", "positions": "dict[str, int]", "history": "list[FundDay]"})
 Holding = TypedDict("Holding", {"symbol": "str", "units": "int", "redeeming": "int", "investing": "Decimal", "owed": "Decimal"})
 Info = TypedDict("Info", {"agent_id": "int", "currency": "str"})
+LastChallenge = TypedDict("LastChallenge", {"proved_units": "int", "failed_units": "int", "time_s": "int", "has_lost_grade": "bool"})
 LeaseReceivableTerms = TypedDict("LeaseReceivableTerms", {"lease": "SignedLease", "face": "Decimal"})
 LeaseReceivableView = TypedDict("LeaseReceivableView", {"id": "int", "state": "str", "seller": "int", "investor": NotRequired["int"], "lease": "ContractView", "face": "Decimal", "quote": "ReceivableQuote", "price": "Decimal", "collected": "Decimal", "arrears": "Decimal", "written_off": "Decimal"})
 LedgerRecord = TypedDict("LedgerRecord", {"id": "int", "status": "str", "venue": NotRequired["str"], "reason": "str", "lien_id": NotRequired["str"]})

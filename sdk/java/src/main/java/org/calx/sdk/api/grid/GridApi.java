@@ -2,6 +2,7 @@ package org.calx.sdk.api.grid;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import org.calx.sdk.Request;
 import tools.jackson.core.type.TypeReference;
 
@@ -1006,6 +1007,31 @@ public final class GridApi {
     /** Unties a UUID from its device, after a wrong or dishonest pairing. */
     public static Request<String> forgetAttestation(String uuid) {
         return Request.of("private/grid.forget_attestation", String.class).with("uuid", uuid);
+    }
+
+    /** Reports a node's software versions, and returns its open challenge. */
+    public static Request<OpenChallenge> agentPollChallenge(String secret, String node, Map<String, String> versions) {
+        return Request.of("public/grid.agent_poll_challenge", OpenChallenge.class)
+                .with("secret", secret)
+                .with("node", node)
+                .with("versions", versions);
+    }
+
+    /** Commits to the answer to a challenge, and returns the rows to open. Optional: root. */
+    public static Request<DrawnRows> agentCommitRows(String secret, String node, long seed) {
+        return Request.of("public/grid.agent_commit_rows", DrawnRows.class)
+                .with("secret", secret)
+                .with("node", node)
+                .with("seed", seed);
+    }
+
+    /** Opens the drawn rows of an answer, which the venue then checks. */
+    public static Request<String> agentOpenRows(String secret, String node, long seed, List<OpenedRow> rows) {
+        return Request.of("public/grid.agent_open_rows", String.class)
+                .with("secret", secret)
+                .with("node", node)
+                .with("seed", seed)
+                .with("rows", rows);
     }
 
     /** Places a standing bid. Optional: node_gpus, expires_s, all_or_nothing, grade, region, one_interconnect. */
