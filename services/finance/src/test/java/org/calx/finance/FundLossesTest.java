@@ -11,7 +11,6 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.assertj.core.data.Offset;
 import org.calx.finance.api.Investing.FundView;
 import org.calx.finance.api.Investing.Holding;
 import org.calx.model.Currency;
@@ -19,47 +18,82 @@ import org.calx.model.MarketPhase;
 import org.calx.model.Side;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lost data, rejected payments and haircuts move nothing between a fund's investors. */
 class FundLossesTest extends UnitLoanTestBase {
-    /** The venue before the loss is the reference. */
-    @Test
-    void theOrdersOfALostSettlementGetTheSameNav() throws IOException {
-        backUp();
-        venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 50000");
-        redeem(1_000);
-        FundsTest.settle(venue, 255);
-        venue.minute();
-        venue.minute();
-
-        loseAndBook();
-    }
-
-    /** A later NAV differs by the yearly fee of 0.01 % a day. */
     @ParameterizedTest
-    @ValueSource(longs = {3_650, 7_300})
-    void anOlderRedemptionIsDealtAgainAndPaidOnce(long units) throws IOException {
+    @CsvSource({"3650, 300", "3650, 200", "7300, 300"})
+    void aLostRedemptionKeepsThePriceThatWasPaid(long units, long laterTicks) throws IOException {
         backUp();
         BigDecimal before = venue.cash(LENDER);
         redeem(units);
         day(250);
-        day(250);
-
-        turnBack();
-        decide("book");
-        venue.minute();
-        day(250);
-        venue.allow(Venue.MANAGER, 1_000);
-        decideAll("reverse");
-        venue.minute();
+        day(laterTicks);
+        loseAndBook();
 
         assertThat(units(LENDER)).isEqualTo(7_300 - units);
         assertThat(venue.cash(LENDER).subtract(before))
-                .as("at 25.025 x 0.9998 x 0.999")
-                .isCloseTo(
-                        new BigDecimal("24.994975").multiply(BigDecimal.valueOf(units)),
-                        Offset.offset(new BigDecimal("0.05")));
+                .as("at 25.025 x 0.9999 x 0.999")
+                .isEqualByComparingTo(new BigDecimal("24.997474").multiply(BigDecimal.valueOf(units)));
+    }
+
+    /** The venue before the loss is the reference. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void lostOrdersKeepTheirUnitsAndTheResultsOfTheirTrades(int storedDays) throws IOException {
+        List<Runnable> days = List.of(
+                () -> venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 50000"),
+                () -> redeem(4_000),
+                () -> venue.act(INVESTOR, "redeem_units", "'symbol': 'H100-2X', 'units': 1000"),
+                () -> venue.act(CUSTOMER, "create_units", "'symbol': 'H100-2X', 'amount': 9000"));
+        for (int day = 0; day < days.size(); day++) {
+            long ticks = 255 + 5L * day;
+            days.get(day).run();
+            FundsTest.settle(venue, ticks);
+            if (day % 2 == 1) {
+                venue.minute();
+            }
+            if (day == storedDays) {
+                backUp();
+            }
+            venue.minute();
+            open(ticks);
+            venue.quote(ticks, 2, 400);
+        }
+        loseAndBook();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sale", "bid", "loan"})
+    void lostUnitsChangeHandsBeforeTheyAreRedeemedEvenIfTheFundIsBookedFirst(String kind) throws IOException {
+        String terms = "'symbol': 'H100-2X', 'units': 1825, 'price': 25";
+        long sale = venue.act(LENDER, "offer_units", terms);
+        long bid = "bid".equals(kind) ? venue.act(CUSTOMER, "bid_units", terms) : 0;
+        backUp();
+        switch (kind) {
+            case "sale" -> venue.act(CUSTOMER, "buy_units", "'units': 1825, 'id': " + sale);
+            case "bid" -> venue.act(LENDER, "sell_units", "'units': 1825, 'id': " + bid);
+            default -> borrow(FUND, 1_825, "0");
+        }
+        venue.act(CUSTOMER, "redeem_units", "'symbol': 'H100-2X', 'units': 1825");
+        venue.act(LENDER, "create_units", "'symbol': 'H100-2X', 'amount': 100000");
+        day(250);
+        day(250);
+        redeem(7_300);
+        day(250);
+        day(250);
+        List<Object> before = state();
+
+        turnBack();
+        items().valueStream()
+                .filter(item -> item.path("deal").asString().startsWith("fund"))
+                .forEach(item ->
+                        operate("decide_open_item", "{'decision': 'book', 'item_id': " + item.get("item_id") + "}"));
+        venue.minute();
+        assertThat(items().toString()).contains("it waits for item");
+        book(before);
     }
 
     @Test
@@ -76,7 +110,7 @@ class FundLossesTest extends UnitLoanTestBase {
     }
 
     @Test
-    void aLostSaleThatCannotBeRepeatedStaysOpenUntilItsPriceIsBack() throws IOException {
+    void aLostSaleOfNewUnitsIsNotBlockedByTheirFormerReserve() throws IOException {
         venue.act(INVESTOR, "create_units", "'symbol': 'H100-2X', 'amount': 50000");
         FundsTest.settle(venue, 250);
         venue.minute();
@@ -86,16 +120,9 @@ class FundLossesTest extends UnitLoanTestBase {
         open(250);
         venue.quote(250, 0, 400);
         venue.act(INVESTOR, "sell_units", "'units': 1000, 'id': " + bid);
-
-        turnBack();
-        decide("book");
-        venue.minute();
         day(250);
-        assertThat(items().findValuesAsString("deal")).contains("unit_bid " + bid);
-        decideAll("reverse");
 
-        assertThat(units(CUSTOMER)).isZero();
-        assertThat(venue.gain(CUSTOMER)).isZero();
+        loseAndBook();
     }
 
     @Test
@@ -116,7 +143,7 @@ class FundLossesTest extends UnitLoanTestBase {
 
     /** The fund gains 200 x 730 x 0.50 = 73,000 from an account that has 63,000, and is the only winner. */
     @ParameterizedTest
-    @ValueSource(strings = {"nothing", "haircut"})
+    @ValueSource(strings = {"nothing", "haircut", "repayment"})
     void aRepaidHaircutGoesToThoseWhoBoreItAndHaveLeft(String lostUpTo) throws IOException {
         // The auction of its machines keeps the default open.
         venue.enrol(1);
@@ -145,6 +172,9 @@ class FundLossesTest extends UnitLoanTestBase {
 
         venue.done(venue.operator.deposit(BORROWER, Currency.USD, 8_000 * Currency.MICROS));
         day(300);
+        if ("repayment".equals(lostUpTo)) {
+            loseAndBook();
+        }
 
         assertThat(venue.cash(LENDER).subtract(lenders)).isEqualByComparingTo("6000");
         assertThat(venue.cash(INVESTOR).subtract(investors)).isEqualByComparingTo("2000");

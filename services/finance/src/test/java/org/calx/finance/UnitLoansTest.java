@@ -186,19 +186,20 @@ class UnitLoansTest extends UnitLoanTestBase {
         assertThat(venue.gain(CUSTOMER).negate()).isEqualByComparingTo(venue.gain(INVESTOR));
     }
 
-    @Test
-    void aLostLoanCanOnlyBeReversed() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLostLoanIsRebuiltFromTheLogOrReversed(boolean isBooked) throws IOException {
         backUp();
         borrow(FUND, 1_000, "0.036");
         venue.pass(Duration.ofDays(2));
         giveBack(400);
         turnBack();
+        decideAll(isBooked ? "book" : "reverse");
+        venue.minute();
 
-        assertThat(items().findValues("book")).isEmpty();
-        decideAll("reverse");
-
-        assertThat(units(CUSTOMER)).isZero();
-        assertThat(venue.gain(CUSTOMER)).isZero();
+        assertThat(loan().state()).isEqualTo(isBooked ? UnitLoanState.ACTIVE : UnitLoanState.CANCELLED);
+        assertThat(units(CUSTOMER)).isEqualTo(isBooked ? 600 : 0);
+        assertThat(venue.gain(CUSTOMER)).isEqualByComparingTo(isBooked ? "-29043.22" : "0");
     }
 
     @Test

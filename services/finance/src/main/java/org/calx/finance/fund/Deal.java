@@ -63,6 +63,13 @@ final class Deal {
         valueMicros = Money.share(valueMicros, afterMicros, beforeMicros);
     }
 
+    /** Gives it a known final value, and the fee that its trades have not used. */
+    void repeatResult(long finalMicros, long unusedFeeMicros) {
+        valueMicros = finalMicros + unusedFeeMicros;
+        agreedMicros = finalMicros;
+        feeMicros = unusedFeeMicros;
+    }
+
     long unusedFeeMicros() {
         return Math.clamp(valueMicros - agreedMicros, 0, feeMicros);
     }

@@ -5,11 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.calx.api.client.OrderRequest;
 import org.calx.finance.api.Common.Purpose;
+import org.calx.finance.fund.DealingLog.Step;
 import org.calx.finance.internal.money.Periods;
 import org.calx.finance.internal.standing.Standing;
 import org.calx.finance.state.Books;
@@ -135,6 +137,20 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         return new Issuance(books, fund);
     }
 
+    private DealingLog log() {
+        return new DealingLog(books, fund);
+    }
+
+    /** Repeats the dealing that the store has lost, up to a log time. */
+    void repeatLost(long untilNs) {
+        if (!fund.log.lost.isEmpty()) {
+            log().repeat(untilNs, lastSettledDay(), terms.managerId());
+            if (fund.log.lost.isEmpty()) {
+                issuance().closeDeals();
+            }
+        }
+    }
+
     private void strike(int day, ObjLongConsumer<Fund> beforeDealing) {
         Security security = books.get(Security.class, fund.securityId);
         TradingCosts costs = costs();
@@ -157,7 +173,8 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
             fund.writeDown(-assets);
         }
         assets = Math.max(0, assets);
-        int feeDays = Math.max(0, day - fund.day);
+        Optional<DealingLog.Nav> lost = log().takeLostNav(day);
+        int feeDays = Math.max(0, day - lost.map(DealingLog.Nav::day).orElse(fund.day));
         // What no unit and no deal owns goes to the manager, not to the next investor.
         long fee = security.issued == 0
                 ? assets
@@ -165,19 +182,24 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
         issuance().chargeFee(terms.managerId(), Periods.ofDays(day - feeDays, day, assets), fee);
         assets -= fee;
         long navUp = fund.navMicros;
-        if (security.issued > 0) {
+        if (security.issued > 0 && lost.isEmpty()) {
             fund.addWindfall(
                     assets / security.issued - fund.navMicros,
                     openingMicros / security.issued,
                     closingMicros / security.issued);
+        }
+        if (security.issued > 0) {
             fund.navMicros = assets / security.issued;
             navUp = Math.ceilDiv(assets, security.issued);
             fund.benchmark *= Math.max(0, 1 + terms.leverage() * legsReturn());
         }
         fund.day = day;
-        long buyMicros = navUp + dealingFee(navUp);
+        Optional<DealingLog.Nav> published = lost.filter(nav -> nav.day() == day);
+        fund.navMicros = published.map(DealingLog.Nav::navMicros).orElse(fund.navMicros);
+        long buyMicros = published.map(DealingLog.Nav::buyMicros).orElse(navUp + dealingFee(navUp));
+        log().note(Step.NAV, fund.navMicros, buyMicros, fee, fund.windfallMicros, fund.benchmark);
         beforeDealing.accept(fund, buyMicros);
-        deal(security, buyMicros);
+        deal(security, buyMicros, published.isPresent());
         new Units(books).cancelOffers(security);
         fund.publish(day, fund.navMicros, fund.benchmark);
     }
@@ -200,10 +222,12 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
     private record Flow(int accountId, long created, long redeemed, long charged) {}
 
     /** Deals the orders at the NAV, sets the targets, and gives each investor the trades that its order causes. */
-    private void deal(Security security, long buyMicros) {
+    private void deal(Security security, long buyMicros, boolean hasCharged) {
         long unitsBefore = security.issued;
         List<Flow> flows = new ArrayList<>();
-        fund.deals.forEach((account, deal) -> flows.add(charge(security, account, deal)));
+        if (!hasCharged) {
+            fund.deals.forEach((account, deal) -> flows.add(charge(security, account, deal)));
+        }
         long sellMicros = fund.navMicros - dealingFee(fund.navMicros);
         redeemForDefaulters(security, sellMicros);
         long paidInMicros = 0;
@@ -215,8 +239,14 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
                             || Standing.defaultMicros(books, account) > 0
                     ? 0
                     : order.cash().micros() / buyMicros;
+            if (order.units() == 0) {
+                log().note(Step.CREATION, account, order.cash().micros(), buyMicros, created);
+            }
             paidInMicros += issuance().create(order, fund.day, created, buyMicros);
             long redeemed = issuance().redeem(order, fund.day, order.units(), sellMicros);
+            if (order.units() > 0) {
+                log().note(Step.REDEMPTION, account, order.units(), sellMicros, redeemed);
+            }
             flows.add(new Flow(account, created, redeemed, 0));
         }
         fund.orders.removeIf(order -> order.day() <= fund.day);
@@ -262,6 +292,9 @@ record Dealing(Books books, Settings.FundTerms terms, Fund fund, Market market) 
                 ? 0
                 : Math.clamp(Math.ceilDiv(-deal.valueMicros, fund.navMicros), 0, security.held(account));
         issuance().charge(account, units, fund.navMicros);
+        if (units > 0) {
+            log().note(Step.CHARGE, account, units, fund.navMicros);
+        }
         return new Flow(account, 0, 0, units);
     }
 

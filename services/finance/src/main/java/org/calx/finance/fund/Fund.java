@@ -92,6 +92,9 @@ public final class Fund extends Document {
     @JsonProperty
     TreeMap<Integer, Long> unsharedRepaid = new TreeMap<>();
 
+    @JsonProperty
+    DealingLog.State log = new DealingLog.State();
+
     public List<FundDay> history = new ArrayList<>();
 
     /** @param weight its share of the exposure @param priceMicros the settlement price that it was sized at */
@@ -182,6 +185,14 @@ public final class Fund extends Document {
         (micros > 0 ? unsharedPaid : unsharedRepaid).merge(defaulterId, Math.abs(micros), Math::addExact);
     }
 
+    /** Removes as much of such an amount as there is, and returns it with the same sign. */
+    long takeUnshared(int defaulterId, long micros) {
+        TreeMap<Integer, Long> unshared = micros > 0 ? unsharedPaid : unsharedRepaid;
+        long takenMicros = Math.min(Math.abs(micros), unshared.getOrDefault(defaulterId, 0L));
+        unshared.computeIfPresent(defaulterId, (_, leftMicros) -> leftMicros - takenMicros);
+        return Long.signum(micros) * takenMicros;
+    }
+
     void clearUnshared() {
         unsharedPaid.clear();
         unsharedRepaid.clear();
@@ -193,6 +204,12 @@ public final class Fund extends Document {
         losses.merge(account, micros, Math::addExact);
         losses.remove(account, 0L);
         haircuts.values().removeIf(TreeMap::isEmpty);
+    }
+
+    /** Takes over the windfall of a NAV that the store has lost, and keeps its fee out of the costs of trading. */
+    void repeatNav(long feeMicros, long notedWindfallMicros) {
+        seenAssetsMicros -= feeMicros;
+        windfallMicros = notedWindfallMicros;
     }
 
     /** Adds a NAV to the history, unless that has reached its date. */
@@ -210,11 +227,6 @@ public final class Fund extends Document {
     /** Makes these assets the base from which the next trading costs are measured. */
     void markAssets(long micros) {
         seenAssetsMicros = micros;
-    }
-
-    /** Returns what it owes to redeemers and to its manager. Internal: not a supported API. */
-    public long payableMicros() {
-        return redemptionsMicros() + feeOwedMicros;
     }
 
     long redemptionsMicros() {

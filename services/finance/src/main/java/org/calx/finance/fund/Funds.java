@@ -39,29 +39,29 @@ import org.calx.service.store.Transaction;
 public record Funds(Books books) {
     private static final int MAX_ORDERS_PER_ACCOUNT = 20;
 
-    /** Has lost orders to redeem repeated. Internal: not a supported API. */
+    /** Has lost orders to redeem, and lost dealing, repeated. Internal: not a supported API. */
     public static void recoverWith(Recovery recovery, BiConsumer<Transaction, Consumer<Books>> within) {
         LostRedemptions.declare(recovery, within);
+        DealingLog.declare(recovery, within);
     }
 
-    /**
-     * Returns the micros that a fund owes.
-     *
-     * @deprecated lost orders are dealt at the next NAV
-     */
-    @Deprecated
+    /** Repeats a fund's lost dealing up to a log time, and returns the micros that it then owes. Internal: not a supported API. */
     public long repeatDealing(Fund fund, long untilNs) {
-        return fund.payableMicros();
+        dealing(fund).ifPresent(dealing -> dealing.repeatLost(untilNs));
+        return fund.redemptionsMicros() + fund.feeOwedMicros;
     }
 
-    /**
-     * Runs the request.
-     *
-     * @deprecated a lost sale is booked on the present holdings
-     */
-    @Deprecated
+    /** Repeats a lost request that may move a security's units, on the holdings of its log time. Internal: not a supported API. */
     public void repeatTransfer(long securityId, long timeNs, Runnable request) {
-        request.run();
+        books.open(Fund.class).stream()
+                .filter(fund -> fund.securityId == securityId)
+                .findFirst()
+                .ifPresentOrElse(
+                        fund -> {
+                            repeatDealing(fund, timeNs);
+                            new LostRedemptions(books).runUnlocked(fund, request);
+                        },
+                        request);
     }
 
     /** Takes a payment in the default waterfall, or its repayment, if a fund is a party. Internal: not a supported API. */
@@ -82,8 +82,13 @@ public record Funds(Books books) {
      */
     public void shareHaircuts(Function<Security, Map<Integer, Long>> owners) {
         for (Fund fund : books.open(Fund.class)) {
-            boolean hasUnshared = !fund.unsharedPaid.isEmpty() || !fund.unsharedRepaid.isEmpty();
-            if (hasUnshared && mayDeal(fund)) {
+            if (fund.unsharedPaid.isEmpty() && fund.unsharedRepaid.isEmpty()) {
+                continue;
+            }
+            if (mayDeal(fund)) {
+                repeatDealing(fund, Long.MAX_VALUE);
+            }
+            if (!new DealingLog(books, fund).hasLostHaircut()) {
                 new Haircuts(books, fund).share(owners.apply(security(fund)));
             }
         }
@@ -133,6 +138,7 @@ public record Funds(Books books) {
         List<OrderRequest> orders = new ArrayList<>();
         withholdUnpaidUnits();
         for (Fund fund : books.open(Fund.class).stream().filter(this::mayDeal).toList()) {
+            repeatDealing(fund, Long.MAX_VALUE);
             dealing(fund)
                     .filter(_ -> !books.cash.awaitsAnswer(fund.accountId))
                     .ifPresent(dealing -> orders.addAll(dealing.advance(beforeDealing)));

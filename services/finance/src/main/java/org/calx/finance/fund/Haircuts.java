@@ -18,6 +18,11 @@ record Haircuts(Books books, Fund fund) {
         fund.clearUnshared();
     }
 
+    /** Repeats a noted share, unless the log has lost its payment too. A repayment is negative. */
+    void repeat(int defaulterId, int account, long micros) {
+        apply(defaulterId, account, fund.takeUnshared(defaulterId, micros));
+    }
+
     /** Shares a payment among the owners of units, and those whose redemption is not final. */
     private void onPaid(int defaulterId, long micros, Map<Integer, Long> unitsByOwner) {
         Map<Integer, Long> stakes = new TreeMap<>();
@@ -32,8 +37,13 @@ record Haircuts(Books books, Fund fund) {
         shares(Math.min(micros, sum(losses)), losses).forEach((account, part) -> book(defaulterId, account, -part));
     }
 
-    /** A closed account can receive nothing, so the fund keeps its share. */
     private void book(int defaulterId, int account, long micros) {
+        new DealingLog(books, fund).note(DealingLog.Step.HAIRCUT, account, defaulterId, micros);
+        apply(defaulterId, account, micros);
+    }
+
+    /** A closed account can receive nothing, so the fund keeps its share. */
+    private void apply(int defaulterId, int account, long micros) {
         fund.addHaircut(defaulterId, account, micros);
         if (micros < 0
                 && books.venue.accounts().find(account).stream()

@@ -69,6 +69,12 @@ record Issuance(Books books, Fund fund) {
         security.reserved.clear();
         fund.deals.forEach((account, deal) -> {
             if (deal.open.isEmpty()) {
+                // A debt stays until the next NAV, and is noted only once.
+                if (deal.valueMicros > 0 || deal.createdUnits > 0 || deal.agreedMicros > 0) {
+                    long feeMicros = deal.unusedFeeMicros();
+                    new DealingLog(books, fund)
+                            .note(DealingLog.Step.RESULT, account, deal.valueMicros - feeMicros, feeMicros);
+                }
                 fund.finish(account, deal);
             }
             // Twice, since the NAV at which they pay may be lower.

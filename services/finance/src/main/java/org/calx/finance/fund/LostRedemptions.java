@@ -1,5 +1,6 @@
 package org.calx.finance.fund;
 
+import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.calx.finance.state.Books;
@@ -35,10 +36,25 @@ record LostRedemptions(Books books) {
         Fund.Order order = new Fund.Order(note.id(2), note.id(3), new Pot(), note.number(4));
         if (countEqual(fund, order) < note.number(5)
                 && books.venue.accounts().find(order.accountId()).isPresent()) {
-            Security security = books.get(Security.class, fund.securityId);
-            security.lock(order.accountId(), Math.clamp(security.free(order.accountId()), 0, order.units()));
+            lock(fund, order);
             fund.orders.add(order);
         }
+    }
+
+    /** Runs a lost transfer, which later orders must not block, nor a reserve that had ended by then. */
+    void runUnlocked(Fund fund, Runnable transfer) {
+        Security security = books.get(Security.class, fund.securityId);
+        Map<Integer, Long> reserved = Map.copyOf(security.reserved);
+        security.reserved.clear();
+        security.locked.clear();
+        transfer.run();
+        security.reserved.putAll(reserved);
+        fund.orders.forEach(order -> lock(fund, order));
+    }
+
+    private void lock(Fund fund, Fund.Order order) {
+        Security security = books.get(Security.class, fund.securityId);
+        security.lock(order.accountId(), Math.clamp(security.free(order.accountId()), 0, order.units()));
     }
 
     private static long countEqual(Fund fund, Fund.Order order) {

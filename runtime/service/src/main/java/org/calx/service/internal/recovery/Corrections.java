@@ -59,15 +59,17 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     /** Takes the next step of each decided item. The outbox must be drained, so that no set-off is half done. */
     void advance() {
         List<OpenItem> open = new OpenItems(sql).open(Recovery.PAYMENTS);
-
+        BookingOrder order = new BookingOrder(open, key -> hooks.sharedAsset(sql, key));
         List<OpenItem> due = open.stream()
                 .filter(item -> item.state != ItemState.OPEN && item.retryNs <= host.logNs())
+                .filter(item -> !waits(item, order))
                 .toList();
         List<OpenItem> unbooked = due.stream()
                 .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
                 .toList();
         if (!unbooked.isEmpty()) {
-            unbooked.forEach(this::book);
+            unbooked.forEach(item -> book(item, order));
+            bookFollowers(open, order);
             return;
         }
         due.stream()
@@ -75,6 +77,34 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
                 .forEach(item -> balances(item).letUnrepeatedPaymentsStand());
         due.forEach(item -> net(item, open));
         due.forEach(this::settle);
+    }
+
+    /** Books what has waited only for the payments that were booked just now. */
+    private void bookFollowers(List<OpenItem> open, BookingOrder order) {
+        List<OpenItem> ready;
+        do {
+            ready = open.stream()
+                    .filter(item -> item.state == ItemState.BOOKING && !item.moves.isEmpty())
+                    .filter(item -> unlogged(item).isEmpty() && !waits(item, order))
+                    .toList();
+            ready.forEach(item -> book(item, order));
+        } while (!ready.isEmpty());
+    }
+
+    /** Cash that the log lacks moves first, so that nobody spends it during the wait. */
+    private boolean waits(OpenItem item, BookingOrder order) {
+        if (item.state != ItemState.BOOKING
+                || item.moves.isEmpty()
+                || unlogged(item).isPresent()) {
+            return false;
+        }
+        Optional<String> note =
+                order.earlier(item, item.moves.getFirst()).map(other -> "it waits for item " + other.id);
+        if (note.isPresent() && !note.get().equals(item.note)) {
+            item.note = note.get();
+            new OpenItems(sql).save(item);
+        }
+        return note.isPresent();
     }
 
     private boolean mayRepeat(OpenItem item) {
@@ -89,13 +119,14 @@ record Corrections(RecoveryHost host, DealHooks hooks, Transaction sql) {
     }
 
     /** First the log gets what it lacks, and then the store. */
-    private void book(OpenItem item) {
+    private void book(OpenItem item, BookingOrder order) {
         Optional<LostMove> unlogged = unlogged(item);
         if (unlogged.isPresent()) {
             send(item, unlogged.get(), true);
             return;
         }
-        List<LostMove> moves = item.takeMoves();
+        List<LostMove> moves =
+                item.takeMovesWhile(move -> order.earlier(item, move).isEmpty());
         item.wasDealOpen = hooks.isOpen(sql, item.key());
         item.graceNs = host.logNs() + GRACE_NS;
         new OpenItems(sql).save(item);

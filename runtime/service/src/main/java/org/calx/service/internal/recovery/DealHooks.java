@@ -66,6 +66,14 @@ public interface DealHooks {
     default void checkDismissal(Transaction sql, OpenItem item) {}
 
     /**
+     * Names what a deal passes between accounts, if other deals move that too. The payments of all such deals are booked in the order of
+     * time, so {@link #book} may get them in several parts.
+     */
+    default Optional<String> sharedAsset(Transaction sql, String key) {
+        return Optional.empty();
+    }
+
+    /**
      * Repeats the requests behind lost movements. The payments that this orders are set off against them, as are those that timed work
      * repeats later.
      *

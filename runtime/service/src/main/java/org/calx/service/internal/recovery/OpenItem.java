@@ -3,6 +3,7 @@ package org.calx.service.internal.recovery;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.calx.service.internal.recovery.RecoveryApi.DecideItem;
 import org.calx.service.internal.recovery.RecoveryApi.ItemState;
 import org.calx.service.internal.recovery.RecoveryApi.OpenItemView;
@@ -41,9 +42,14 @@ public final class OpenItem {
 
     /** Removes and returns the payments that are yet to be booked. They stay listed with the deal's entries. */
     List<LostMove> takeMoves() {
-        List<LostMove> taken = List.copyOf(moves);
+        return takeMovesWhile(_ -> true);
+    }
+
+    /** Removes and returns the first unbooked payments, up to one that is not due. */
+    List<LostMove> takeMovesWhile(Predicate<LostMove> isDue) {
+        List<LostMove> taken = moves.stream().takeWhile(isDue).toList();
         pastMoves.addAll(taken);
-        moves.clear();
+        moves.subList(0, taken.size()).clear();
         return taken;
     }
 

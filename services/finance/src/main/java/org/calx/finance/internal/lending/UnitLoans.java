@@ -20,10 +20,13 @@ import org.calx.finance.state.Cash;
 import org.calx.finance.state.Money;
 import org.calx.finance.units.Security;
 import org.calx.finance.units.Units;
+import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.method.ApiException;
 
 /** Lenders' and borrowers' requests, and what they see. Each request returns the number of its offer or loan. */
 public record UnitLoans(Books books) {
+    /** The kind of note in the log that has a loan's terms. */
+    public static final String NOTE = "unit_loan";
 
     /** Time to order new units, to get them, and for the fund to buy their futures. */
     private static final int RECALL_WEEKDAYS = 3;
@@ -79,6 +82,7 @@ public record UnitLoans(Books books) {
         }
         UnitLoan loan = books.addLimited(pending(offer, request.units()), borrower);
         loan.isCollecting = true;
+        note(loan);
         books.cash.request(Purpose.UNIT_COLLATERAL, loan.id, borrower, micros, 0);
         return loan.id;
     }
@@ -93,6 +97,38 @@ public record UnitLoans(Books books) {
         loan.premiumPriceMicros = offer.premiumPriceMicros;
         loan.units = units;
         return loan;
+    }
+
+    private void note(UnitLoan loan) {
+        books.runtime
+                .recovery()
+                .note(
+                        books.sql,
+                        NOTE,
+                        loan.offerId,
+                        loan.counterparty,
+                        loan.securityId,
+                        loan.ratePpm,
+                        loan.premiumPriceMicros,
+                        loan.units,
+                        loan.id,
+                        loan.accountId);
+    }
+
+    /** Stores a lost loan as it was requested. It starts if its collateral is booked, and is cancelled otherwise. */
+    public void restore(LostNote note) {
+        UnitLoan offer = new UnitLoan();
+        offer.id = note.number(1);
+        offer.counterparty = note.id(2);
+        offer.securityId = note.number(3);
+        offer.ratePpm = note.number(4);
+        offer.premiumPriceMicros = note.number(5);
+        UnitLoan loan = pending(offer, note.number(6));
+        loan.id = note.number(7);
+        if (books.find(UnitLoan.class, loan.id).isEmpty()
+                && books.find(Security.class, loan.securityId).isPresent()) {
+            note(books.add(loan, note.id(8)));
+        }
     }
 
     /** Starts a loan whose units are still there, or takes more cash for one. */

@@ -17,12 +17,14 @@ import org.calx.finance.fund.Fund;
 import org.calx.finance.fund.Funds;
 import org.calx.finance.internal.lending.LoanSettlement;
 import org.calx.finance.internal.lending.UnitLoan;
+import org.calx.finance.internal.lending.UnitLoans;
 import org.calx.finance.internal.money.Purposes;
 import org.calx.finance.internal.service.DealDocuments;
 import org.calx.finance.internal.service.FinanceService;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Cash;
 import org.calx.finance.state.Document;
+import org.calx.finance.units.Offer;
 import org.calx.finance.units.UnitBid;
 import org.calx.finance.units.UnitBids;
 import org.calx.model.Currency;
@@ -52,6 +54,8 @@ public final class FinanceRecovery implements DealHooks {
         recovery.useDeals(this);
         Funds.recoverWith(recovery, service::run);
         Loans.recoverWith(recovery, service::run);
+        recovery.onLostNote(
+                UnitLoans.NOTE, (sql, note) -> service.run(sql, books -> new UnitLoans(books).restore(note)));
     }
 
     @Override
@@ -80,6 +84,23 @@ public final class FinanceRecovery implements DealHooks {
     }
 
     @Override
+    public Optional<String> sharedAsset(Transaction sql, String key) {
+        return service.within(
+                sql,
+                books -> find(books, key).flatMap(FinanceRecovery::securityId).map(String::valueOf));
+    }
+
+    private static Optional<Long> securityId(Document deal) {
+        return switch (deal) {
+            case Fund fund -> Optional.of(fund.securityId);
+            case Offer offer -> Optional.of(offer.securityId);
+            case UnitBid bid -> Optional.of(bid.securityId);
+            case UnitLoan loan -> Optional.of(loan.securityId);
+            default -> Optional.empty();
+        };
+    }
+
+    @Override
     public Optional<String> obstacle(Transaction sql, String key, List<LostMove> moves) {
         boolean hasPaid = moves.stream()
                 .anyMatch(move -> !move.cash().isHold()
@@ -90,7 +111,7 @@ public final class FinanceRecovery implements DealHooks {
                         hasPaid && service.within(sql, books -> find(books, key).isEmpty()));
     }
 
-    /** The notes of orders to redeem name the lost account, so its successor would be paid for units and keep them. */
+    /** The notes of a fund's dealing name the lost account, so its successor would be paid for units and keep them. */
     @Override
     public boolean takesSuccessor(String key) {
         return !isShared(key);
@@ -118,11 +139,16 @@ public final class FinanceRecovery implements DealHooks {
     }
 
     private void repeat(Books books, Document deal, Purpose purpose, LostMove move, List<CashCommand> kept) {
-        if (!move.cash().isHold()) {
-            repeatPayment(books, deal, purpose, move);
-        } else if (repeatHold(books, deal, purpose, move)) {
-            kept.add(move.cash());
-        }
+        Runnable request = () -> {
+            if (!move.cash().isHold()) {
+                repeatPayment(books, deal, purpose, move);
+            } else if (repeatHold(books, deal, purpose, move)) {
+                kept.add(move.cash());
+            }
+        };
+        securityId(deal)
+                .filter(_ -> !(deal instanceof Fund))
+                .ifPresentOrElse(id -> new Funds(books).repeatTransfer(id, move.timeNs(), request), request);
     }
 
     /** An estate's own work finds what it owes, and holds it again. So does a fund's, if it now owes less than it paid. */
@@ -130,7 +156,8 @@ public final class FinanceRecovery implements DealHooks {
         if (purpose == Purpose.ESTATE
                 || purpose == Purpose.REDEMPTION
                         && deal instanceof Fund fund
-                        && fund.payableMicros() < move.cash().micros()) {
+                        && new Funds(books).repeatDealing(fund, move.timeNs())
+                                < move.cash().micros()) {
             return false;
         }
         if (deal instanceof Facility loan) {

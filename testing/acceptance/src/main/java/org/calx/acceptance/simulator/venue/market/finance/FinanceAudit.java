@@ -112,6 +112,9 @@ public final class FinanceAudit implements Check {
 
     private void follow(PostedEntry posted) {
         Doc deal = commit.documents.copy(posted.entry().deal());
+        if (commit.isBackdated(posted)) {
+            funds.beforeLostTransfer(deal, posted.timeS());
+        }
         if (Commit.isOf(posted, HOLD)) {
             commit.holds.book(posted).ifPresent(hold -> onHold(hold, posted.timeS()));
         } else {

@@ -64,15 +64,15 @@ record FundOrders(Commit commit, Doc fund) {
     }
 
     /**
-     * Deals the orders that are due at a new NAV.
+     * Deals the orders that are due at a new NAV. Losses are charged only the first time that a NAV is published.
      *
-     * @param ordered records the redemptions that the fund itself orders
+     * @param lost records the redemptions that the fund itself orders
      */
-    void deal(FundRules.Nav nav, List<List<Long>> ordered) {
+    void deal(FundRules.Nav nav, boolean chargesLosses, LostDealing lost) {
         long unitsBefore = issued();
         fund.set("seen_assets_micros", stakes().assetsMicros());
         List<Change> changes = new ArrayList<>();
-        for (long accountId : stakes().accountIds()) {
+        for (long accountId : chargesLosses ? stakes().accountIds() : List.<Long>of()) {
             long lossMicros = -stakes().of(accountId).get(FundStakes.VALUE);
             long units = nav.micros() == 0 ? 0 : Math.clamp(Math.ceilDiv(lossMicros, nav.micros()), 0, held(accountId));
             charge(accountId, units, nav.micros());
@@ -87,7 +87,7 @@ record FundOrders(Commit commit, Doc fund) {
                 order.set("units", 0);
             }
         }
-        redeemForDefaulters(nav, changes, ordered);
+        redeemForDefaulters(nav, changes, lost);
         long redeemed = changes.stream().mapToLong(Change::redeemed).sum();
         long excessUnits = Math.max(
                 0, redeemed + changes.stream().mapToLong(Change::created).sum() - issued());
@@ -108,12 +108,12 @@ record FundOrders(Commit commit, Doc fund) {
     }
 
     /** Only an account in default loses units that it has not asked to redeem. */
-    private void redeemForDefaulters(FundRules.Nav nav, List<Change> changes, List<List<Long>> ordered) {
+    private void redeemForDefaulters(FundRules.Nav nav, List<Change> changes, LostDealing lost) {
         Doc security = commit.documents.security(fund);
         for (long accountId : security.byAccount("holders").keySet()) {
             long units = -commit.documents.gap(security, "holders/" + accountId);
             if (units > 0 && commit.log.isInDefault(accountId)) {
-                ordered.add(List.of(accountId, units));
+                lost.onRedemptionOrder(accountId, units);
                 changes.add(new Change(accountId, 0, redeem(accountId, units, nav.sellMicros()), 0));
             }
         }

@@ -11,7 +11,6 @@ import static org.calx.finance.internal.money.FinanceEntryType.FUND_PAYOUT;
 import static org.calx.finance.internal.money.FinanceEntryType.UNIT_CREATION;
 import static org.calx.finance.internal.money.FinanceEntryType.UNIT_REDEMPTION;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +25,9 @@ final class FundRules extends DealRules {
     record Nav(long day, long micros, long buyMicros, long sellMicros, long feeMicros) {}
 
     private final List<Doc> shown;
-
-    /** The account and units of each order to redeem that was ever given. */
-    private final List<List<Long>> redemptionOrders = new ArrayList<>();
-
+    private final LostDealing lost;
     private Nav nav;
+    private boolean isNavRepeated;
 
     FundRules(Commit commit) {
         super(commit, "fund", UNIT_CREATION, UNIT_REDEMPTION, FUND_FEE, FUND_PAYOUT);
@@ -40,6 +37,7 @@ final class FundRules extends DealRules {
                 .valueStream()
                 .map(each -> new Doc(null, each))
                 .toList();
+        lost = new LostDealing(commit);
     }
 
     /** Returns the terms that investors are shown. */
@@ -64,6 +62,13 @@ final class FundRules extends DealRules {
         log.newHaircuts().forEach(posted -> documents
                 .all(kind)
                 .forEach(fund -> new FundHaircuts(commit, documents.copy(fund.id())).onPosted(posted)));
+    }
+
+    /** A lost sale or loan of units is booked on the holdings of its time. */
+    void beforeLostTransfer(Doc deal, long timeS) {
+        documents.touched(kind).stream()
+                .filter(fund -> !fund.id().equals(deal.id()) && fund.get("security_id") == deal.get("security_id"))
+                .forEach(fund -> lost.repeat(fund, timeS));
     }
 
     static void addCreation(Doc fund, long accountId, long day, long micros) {
@@ -96,6 +101,7 @@ final class FundRules extends DealRules {
             addCreation(fund, hold.accountId(), hold.units(), hold.micros());
             return;
         }
+        lost.repeat(fund, timeS);
         Map<Long, Long> owed = fund.byAccount("owed");
         shares(Math.min(hold.micros(), total(owed)), owed).forEach((accountId, micros) -> fund.at("owed")
                 .add(accountId, -legs.pay(FUND_PAYOUT, fund, "redemption", fund.incoming(), micros, accountId)));
@@ -106,6 +112,7 @@ final class FundRules extends DealRules {
 
     @Override
     void settle(Doc fund) {
+        lost.repeat(fund, commit.nowS());
         if (!findings.differences(fund, FundHaircuts.PAID, FundHaircuts.REPAID).isEmpty()) {
             new FundHaircuts(commit, fund).divide();
         }
@@ -120,7 +127,7 @@ final class FundRules extends DealRules {
             fund.keys("seen").stream()
                     .filter(symbol -> stored.openSize(symbol) != stakes.openSize(symbol))
                     .forEach(stakes::crossWithReset);
-            stakes.closeTraded();
+            lost.onResults(stakes.closeTraded());
         }
     }
 
@@ -141,20 +148,26 @@ final class FundRules extends DealRules {
         long netMicros = stakes.assetsMicros() - stakes.valueMicros();
         stakes.writeDown(Math.max(0, -netMicros));
         netMicros = Math.max(0, netMicros);
-        long days = Math.max(0, day - fund.get("day"));
+        long days = Math.max(0, day - fund.get(fund.has("log/nav") ? "log/nav/day" : "day"));
         long feeMicros =
                 units == 0 ? netMicros : share(times(netMicros, terms(fund).micros("fee")), days, YEAR_DAYS);
         fund.add("fee_owed_micros", legs.owe(FUND_FEE, fund, "fee", feeMicros, MANAGER_ID));
         long micros = units == 0 ? lastMicros : (netMicros - feeMicros) / units;
         long upMicros = units == 0 ? lastMicros : Math.ceilDiv(netMicros - feeMicros, units);
         long buyMicros = upMicros + dealingFee(fund, upMicros);
-
-        long gain = micros - lastMicros;
-        fund.add(
-                "windfall_micros",
-                gain - Math.clamp(gain, Math.min(openingGain, closingGain), Math.max(openingGain, closingGain)));
+        isNavRepeated = fund.get("log/nav/day") == day;
+        if (isNavRepeated) {
+            micros = fund.get("log/nav/nav_micros");
+            buyMicros = fund.get("log/nav/buy_micros");
+        } else if (!fund.has("log/nav")) {
+            long gain = micros - lastMicros;
+            fund.add(
+                    "windfall_micros",
+                    gain - Math.clamp(gain, Math.min(openingGain, closingGain), Math.max(openingGain, closingGain)));
+        }
         nav = new Nav(day, micros, buyMicros, micros - dealingFee(fund, micros), feeMicros);
         fund.set("day", day).set("nav_micros", micros);
+        lost.onNav(nav);
         commit.world.tally().judged("finance.nav");
     }
 
@@ -166,9 +179,9 @@ final class FundRules extends DealRules {
     void finish(Doc fund) {
         Doc stored = documents.after(fund);
         if (hasNewNav(fund)) {
-            new FundOrders(commit, fund).deal(nav, redemptionOrders);
+            new FundOrders(commit, fund).deal(nav, !isNavRepeated, lost);
             checkTargets(fund);
-            new FundStakes(commit, fund).closeTraded();
+            lost.onResults(new FundStakes(commit, fund).closeTraded());
         }
         if (commit.executes("redeem_units", fund)) {
             Doc order = stored.list("orders").getLast();
@@ -178,9 +191,9 @@ final class FundRules extends DealRules {
                     order.get("units"),
                     commit.request().params().get("units"));
             findings.require(fund, order.get("day") > fund.get("day"), "an order may get a NAV that is known already");
-            redemptionOrders.add(List.of(order.owner(), order.get("units")));
+            lost.onRedemptionOrder(order.owner(), order.get("units"));
         }
-        checkOrders(stored);
+        lost.checkOrders(stored);
         findings.expectStored(
                 fund,
                 "nav_micros",
@@ -194,17 +207,6 @@ final class FundRules extends DealRules {
                 "haircuts",
                 FundHaircuts.PAID,
                 FundHaircuts.REPAID);
-    }
-
-    /** No order to redeem may wait more often than it was given, by its holder or by the fund for a defaulter. */
-    private void checkOrders(Doc stored) {
-        List<List<Long>> given = new ArrayList<>(redemptionOrders);
-        for (Doc order : stored.list("orders")) {
-            findings.require(
-                    stored,
-                    order.get("units") == 0 || given.remove(List.of(order.owner(), order.get("units"))),
-                    "nobody has ordered " + order.json());
-        }
     }
 
     /** The fund aims at its leverage times its net assets, in whole lots of each month. */

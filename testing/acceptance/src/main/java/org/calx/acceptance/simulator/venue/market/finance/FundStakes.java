@@ -184,16 +184,17 @@ record FundStakes(Commit commit, Doc fund) {
         creditors.forEach(stake -> stake.set(VALUE, share(stake.get(VALUE), left, claimed)));
     }
 
-    /** Ends each stake whose futures are traded. */
-    void closeTraded() {
-        accountIds().stream()
+    /** Ends each stake whose futures are traded, and returns the account, final value and unused dealing fee of each. */
+    List<List<Long>> closeTraded() {
+        return accountIds().stream()
                 .filter(accountId -> of(accountId).list("open").stream()
                         .allMatch(size -> size.json().asLong() == 0))
-                .forEach(this::close);
+                .map(this::close)
+                .toList();
     }
 
     /** Ends a stake: the manager gets the dealing fee that its trades have not used, and the investor any value above zero. */
-    private void close(long accountId) {
+    List<Long> close(long accountId) {
         Doc stake = of(accountId);
         long feeMicros = Math.clamp(stake.get(VALUE) - stake.get("agreed_micros"), 0, stake.get("fee_micros"));
         long micros = stake.get(VALUE) - feeMicros;
@@ -203,5 +204,6 @@ record FundStakes(Commit commit, Doc fund) {
         if (micros < 0) {
             of(accountId).set(VALUE, micros);
         }
+        return List.of(accountId, micros, feeMicros);
     }
 }

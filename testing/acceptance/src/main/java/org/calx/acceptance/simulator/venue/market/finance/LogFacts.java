@@ -150,6 +150,14 @@ final class LogFacts {
                 && collectableMicros(accountId) > 0;
     }
 
+    long lastSettledDay() {
+        return mirror.listings().live().stream()
+                .filter(each -> each.product == product(world.setup().models().getFirst()))
+                .mapToLong(InstrumentView::settledDay)
+                .max()
+                .orElse(0);
+    }
+
     ProductView product(String code) {
         return mirror.listings().productByCode(code).orElseThrow();
     }
