@@ -19,6 +19,7 @@ import org.calx.grid.protocol.internal.challenge.RowTree;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.PciAddress;
+import org.calx.provider.internal.challenge.SharedCores;
 import org.calx.provider.internal.challenge.Solver;
 import org.calx.provider.telemetry.Metric;
 
@@ -27,6 +28,7 @@ final class ChallengeResponder implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(ChallengeResponder.class.getName());
     private static final String METHOD = "public/grid.agent_";
     private static final Duration POLL = Duration.ofSeconds(2);
+    private static final Duration SCAN_PAUSE = Duration.ofSeconds(10);
 
     /** The pause after the agent's start, while its trials run, and after a rejection. Versions are read as often. */
     private static final Duration REST = Duration.ofMinutes(5);
@@ -42,10 +44,12 @@ final class ChallengeResponder implements AutoCloseable {
     private final boolean hasGpus;
     private final Map<String, String> versions = new TreeMap<>();
     private long versionsDueNs = Environment.nanoTime();
+    private long scanDueNs = Environment.nanoTime();
     private long lastSeed;
     private Thread thread;
     private volatile Request request;
     private volatile boolean isCancelled;
+    private volatile boolean hasSharedCores;
 
     private record Request(long leaseId, int units, CompletableFuture<List<String>> devices) {}
 
@@ -79,6 +83,10 @@ final class ChallengeResponder implements AutoCloseable {
 
     /** Answers the open challenge, if there is a new one. Work that a tenant has interrupted gets no answer. */
     void respond() {
+        respond(Duration.ofSeconds(Challenging.MAX_WORK_S));
+    }
+
+    void respond(Duration maxWork) {
         readVersions();
         Challenging.OpenChallenge open = link.rpc()
                 .call(
@@ -91,23 +99,39 @@ final class ChallengeResponder implements AutoCloseable {
         }
         lastSeed = product.seed();
         isCancelled = false;
+        hasSharedCores = false;
         request = new Request(open.leaseId(), product.devices(), new CompletableFuture<>());
         try {
             List<String> devices = Waits.completeOnTimeout(
                             request.devices, List.of(), Challenging.WORK_S, TimeUnit.SECONDS)
                     .join();
             if (!devices.isEmpty()) {
-                long endNs = Environment.nanoTime() + TimeUnit.SECONDS.toNanos(Challenging.MAX_WORK_S);
+                long endNs = Environment.nanoTime() + maxWork.toNanos();
                 Optional<RowTree> answer = new Solver(
                                 tools, folder, product, () -> isCancelled || Environment.nanoTime() - endNs > 0)
                         .solve(devices, hasGpus);
-                if (!isCancelled) {
+                if (isCancelled) {
+                    return;
+                }
+                if (answer.isPresent() || isTimeoutAFailure(open.leaseId())) {
                     send(answer);
+                } else {
+                    LOG.log(
+                            Level.WARNING,
+                            "the cores were too busy or too slow for a challenge, so they are not proved");
                 }
             }
         } finally {
             request = null;
         }
+    }
+
+    /**
+     * Other work, a busy sibling thread or heat can slow an honest core by any factor. So idle cores fail only if they are offered twice.
+     * A lease's challenge changes no grade, and its buyer is owed the speed.
+     */
+    private boolean isTimeoutAFailure(long leaseId) {
+        return hasGpus || leaseId != 0 || hasSharedCores;
     }
 
     private void send(Optional<RowTree> answer) {
@@ -158,6 +182,10 @@ final class ChallengeResponder implements AutoCloseable {
 
     private void lend(Request present, Nodes nodes) {
         List<String> free = freeDevices(nodes, present.leaseId);
+        if (!hasGpus && !hasSharedCores && Environment.nanoTime() - scanDueNs >= 0) {
+            scanDueNs = Environment.nanoTime() + SCAN_PAUSE.toNanos();
+            hasSharedCores = SharedCores.existAmong(free);
+        }
         boolean areRented = free.size() < present.units && !engine.held().isEmpty();
         present.devices.complete(areRented ? List.of() : free);
         if (!free.containsAll(present.devices.join())) {

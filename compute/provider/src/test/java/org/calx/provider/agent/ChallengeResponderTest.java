@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.calx.grid.api.Renting.Demand;
@@ -14,21 +15,28 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Selling.ClusterId;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.internal.Availability.ClusterOffer;
+import org.calx.grid.protocol.internal.challenge.Challenging;
 import org.calx.grid.protocol.internal.challenge.Challenging.ChallengeResult;
+import org.calx.grid.protocol.internal.challenge.MatrixProduct;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.Measurement;
+import org.calx.provider.internal.challenge.SharedCores;
+import org.calx.provider.internal.challenge.Solver;
 import org.calx.service.method.Caller;
 import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Test;
 
 class ChallengeResponderTest extends AgentTestBase {
+    private static final Duration MAX_WORK = Duration.ofSeconds(Challenging.MAX_WORK_S);
+
     private ChallengeResponder responder;
 
     @Test
     void anIdleCoreAnswers() {
-        CompletableFuture<Void> work = challenge(0.000_01);
+        CompletableFuture<Void> work = challenge(0.000_01, MAX_WORK);
 
         await(() -> work.isCompletedExceptionally() || result().isPresent());
 
@@ -38,7 +46,7 @@ class ChallengeResponderTest extends AgentTestBase {
 
     @Test
     void aTenantStopsAChallengeWhichThenIsNoFailure() {
-        CompletableFuture<Void> work = challenge(1);
+        CompletableFuture<Void> work = challenge(1, MAX_WORK);
         long sentS = now.getEpochSecond();
 
         buyer.call(
@@ -54,8 +62,36 @@ class ChallengeResponderTest extends AgentTestBase {
         assertThat(result()).contains(new ChallengeResult(0, 0, sentS));
     }
 
+    @Test
+    void anHonestCoreThatRunsOutOfTimeDoesNotFail() {
+        challenge(1, Duration.ZERO).join();
+        long sentS = now.getEpochSecond();
+        now = now.plusSeconds(600);
+        work();
+
+        assertThat(result()).contains(new ChallengeResult(0, 0, sentS));
+    }
+
+    @Test
+    void aCoreThatIsOfferedTwiceAndRunsOutOfTimeFails() {
+        List<String> core = List.of(Machine.detect(1).cores().getFirst().toString());
+        CompletableFuture<Boolean> stop = new CompletableFuture<>();
+        Solver forTwoCores = new Solver(Tools.system(), folder, MatrixProduct.forCores(1, 2, 0.000_01), stop::join);
+        CompletableFuture<Void> other =
+                CompletableFuture.runAsync(() -> forTwoCores.solve(core, false), Thread.ofPlatform()::start);
+        try {
+            Poll.until("two solvers share the core", () -> SharedCores.existAmong(core));
+            challenge(1, Duration.ZERO).join();
+        } finally {
+            stop.complete(true);
+            other.join();
+        }
+
+        assertThat(result()).contains(new ChallengeResult(0, 1, now.getEpochSecond()));
+    }
+
     /** Frees the core, grades it at this speed, and starts its challenge. */
-    private CompletableFuture<Void> challenge(double tflops) {
+    private CompletableFuture<Void> challenge(double tflops, Duration maxWork) {
         buyer.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
         await(agent::isIdle);
         Disk.save(folder.resolve("local/grade.json"), new Measurement(tflops, 12, null, now.getEpochSecond()));
@@ -65,7 +101,8 @@ class ChallengeResponderTest extends AgentTestBase {
         responder.respond();
         now = now.plus(Duration.ofHours(8));
         cycle();
-        CompletableFuture<Void> work = CompletableFuture.runAsync(responder::respond, Thread.ofPlatform()::start);
+        CompletableFuture<Void> work =
+                CompletableFuture.runAsync(() -> responder.respond(maxWork), Thread.ofPlatform()::start);
         Poll.until("the challenge has arrived", () -> responder.isBusy() || work.isDone());
         responder.follow(agent.nodes());
         return work;

@@ -72,7 +72,8 @@ class PassthroughTest {
         hypervisor.choose(Hypervisor.Mode.KVM_OR_EMULATION);
         assertThat(engine().features()).contains("vm", "own-kernel", "emulated");
         inFolder("touch dev/kvm");
-        assertThat(hypervisor.command("guest", 1, 256)).containsSequence("-accel", "kvm");
+        assertThat(hypervisor.command("guest", 1, 256))
+                .containsSequence("-accel", "kvm", "-cpu", "host,vmx=off,svm=off");
     }
 
     @Test

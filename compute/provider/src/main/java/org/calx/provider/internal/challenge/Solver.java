@@ -28,6 +28,8 @@ import org.calx.provider.internal.NativeLibrary;
  * @param folder where the GPUs' rows are written
  */
 public record Solver(Tools tools, Path folder, MatrixProduct product, BooleanSupplier isStopped) {
+    static final String THREAD_NAME = "calx-solver";
+
     private static final int OUT_OF_MEMORY = 3;
     private static final long POLL_MS = 20;
 
@@ -64,7 +66,7 @@ public record Solver(Tools tools, Path folder, MatrixProduct product, BooleanSup
             parts.add(CompletableFuture.supplyAsync(
                     () -> areGpus ? onGpu(part, device) : onCore(part, Integer.parseInt(device)),
                     work -> Environment.start(
-                            Thread.ofPlatform().daemon().name("calx-solver").unstarted(work))));
+                            Thread.ofPlatform().daemon().name(THREAD_NAME).unstarted(work))));
         }
         CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)).join();
         List<ByteBuffer> answers =

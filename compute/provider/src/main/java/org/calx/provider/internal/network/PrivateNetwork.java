@@ -35,6 +35,8 @@ public record PrivateNetwork(int id, int port, List<String> hosts, int rank) {
         return """
             export CALX_NODE_RANK=%d CALX_NODE_IPS='%s' PET_LOCAL_ADDR=%s
             export NCCL_SOCKET_IFNAME=%4$s GLOO_SOCKET_IFNAME=%4$s TP_SOCKET_IFNAME=%4$s
+            # The host name resolves to loopback, so torchrun's c10d backend cannot find out which node serves its store.
+            [ $CALX_NODE_RANK != 0 ] || export PET_RDZV_CONF="${PET_RDZV_CONF-is_host=1}"
             """.formatted(rank, addresses, SUBNET + (rank + 1), INTERFACE);
     }
 

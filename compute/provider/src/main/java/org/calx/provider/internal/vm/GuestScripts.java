@@ -54,9 +54,10 @@ public final class GuestScripts {
     /** Starts the file server {@code $0}, and then QEMU's command without any capability. */
     static final String HYPERVISOR = """
             # With auto, each open reads a file again. Only QEMU's own server can keep it and still notice the host's changes.
-            case $0 in */qemu/*) cache=always,timeout=1 ;; *) cache=auto ;; esac
+            # The newer server, written in Rust, rejects timeout and log_level.
+            case $0 in */qemu/*) options=cache=always,timeout=1,log_level=err ;; *) options=cache=auto ;; esac
             "$0" --socket-path=/tmp/files --rlimit-nofile=0 \\
-              -o source=/guest,sandbox=chroot,cache=$cache,xattr,announce_submounts,log_level=err >>/state/console 2>&1 &
+              -o source=/guest,sandbox=chroot,xattr,announce_submounts,$options >>/state/console 2>&1 &
             until [ -S /tmp/files ]; do
               kill -0 $! || exit
               sleep 0.05

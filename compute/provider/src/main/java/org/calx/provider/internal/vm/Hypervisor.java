@@ -129,7 +129,9 @@ public record Hypervisor(Tools tools, Path agentFolder) {
     public List<String> command(String name, int cpus, long memoryMib) {
         List<String> command = new ArrayList<>(
                 List.of("sh", "-c", GuestScripts.HYPERVISOR, fileServer().orElse("virtiofsd"), QEMU, "-name", name));
-        String processor = isEmulated() ? "-accel tcg,tb-size=128 -cpu Nehalem" : "-accel kvm -cpu host";
+        // Nested virtualization would expose much more of the host's KVM to a tenant.
+        String processor =
+                isEmulated() ? "-accel tcg,tb-size=128 -cpu Nehalem" : "-accel kvm -cpu host,vmx=off,svm=off";
         command.addAll(List.of((OPTIONS.formatted(cpus, memoryMib) + processor).split("\\s+")));
         String shortcuts = isEmulated() ? " mitigations=off cryptomgr.notests tsc=reliable norandmaps" : "";
         command.addAll(List.of("-append", "console=ttyS0 quiet panic=-1 no_timer_check" + shortcuts));

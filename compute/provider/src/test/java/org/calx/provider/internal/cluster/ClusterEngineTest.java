@@ -129,11 +129,11 @@ class ClusterEngineTest {
                 "needs Podman");
         TwoServers.run(tools, folder, machine, head -> {
             Engine engine = head.get();
-            Job job = job(1, "echo $NODE_RANK /sys/class/net/c*");
+            Job job = job(1, "echo $NODE_RANK /sys/class/net/c* $PET_RDZV_CONF");
             submit(engine, hold(engine, 1, 1), job, TrialImage.NAME);
             awaitEnd(engine);
             assertThat(log(engine, job).lines())
-                    .containsExactlyInAnyOrder("0 /sys/class/net/calx0", "1 /sys/class/net/calx0");
+                    .containsExactlyInAnyOrder("0 /sys/class/net/calx0 is_host=1", "1 /sys/class/net/calx0");
         });
     }
 
