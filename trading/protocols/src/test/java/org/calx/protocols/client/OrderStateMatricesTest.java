@@ -7,6 +7,9 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Plays every row of {@code order-state-matrices.txt} at the venue's FIX port and at the broker's. */
 class OrderStateMatricesTest {
+    private static final DateTimeFormatter TRANSACT_TIME =
+            DateTimeFormatter.ofPattern("yyyyMMdd-HH:mm:ss").withZone(ZoneOffset.UTC);
+
     private static final List<Integer> REPORT_COLUMNS = List.of(11, 41, 150, 39, 38, 14, 151);
     private static final List<Integer> REJECT_COLUMNS = List.of(11, 41, 39, 102);
 
@@ -102,7 +108,7 @@ class OrderStateMatricesTest {
         fields.putIfAbsent(55, SmallVenue.SYMBOL);
         fields.putIfAbsent(54, "1");
         if (!"H".equals(type)) {
-            fields.put(60, "20261201-10:00:00");
+            fields.put(60, TRANSACT_TIME.format(Instant.now()));
         }
         if (fields.containsKey(38)) {
             fields.putIfAbsent(40, "2");
