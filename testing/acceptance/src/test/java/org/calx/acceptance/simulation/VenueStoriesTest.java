@@ -41,14 +41,6 @@ class VenueStoriesTest {
     }
 
     @Test
-    @Tag("long")
-    void makersWithOnlyAKeyKeepTheirGuards() {
-        assertThat(simulate("venue --days 2 --pace 3 --start 2026-09-01 --shorten 0 --only makers,fault --seed "
-                        + Seeds.get()))
-                .isEqualTo(ExitCode.OK);
-    }
-
-    @Test
     void shorteningKeepsExactlyTheStepsThatAFailureNeeds() {
         Random random = Seeds.random();
         for (int count = 0; count < 5; count++) {

@@ -236,7 +236,7 @@ final class MakerWatch {
     }
 
     private void require(String check, boolean holds, String otherwise) {
-        world.tally().judged(check);
+        world.tally().judged(check + (quotesFutures ? ".futures" : ".options"));
         if (!holds) {
             world.violate(Promise.QUOTE_IS_KEPT, check, owner + " " + otherwise);
         }
