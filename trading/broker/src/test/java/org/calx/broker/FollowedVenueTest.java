@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Map;
+import org.calx.broker.client.BrokerException;
 import org.calx.broker.core.Input;
 import org.calx.broker.internal.Change;
 import org.calx.broker.internal.MarginCall;
@@ -206,5 +207,14 @@ class FollowedVenueTest extends FollowedVenue {
         row("exercise", FEB, 2, 250);
         assertThat(List.of(lots("ann"), lots("bob")))
                 .containsExactly(Map.of(PUT, -4L, FEB, 1L), Map.of(PUT, -3L, FEB, 1L));
+    }
+
+    @Test
+    void aRejectionNamesTheKindsThatTheBrokerDoesNotOffer() {
+        assertThatThrownBy(() -> trade("ann", "H100-PERPETUAL", 1, 250))
+                .isInstanceOfSatisfying(BrokerException.class, rejection -> assertThat(rejection.reason())
+                        .isEqualTo(BrokerException.Reason.UNKNOWN_INSTRUMENT))
+                .hasMessageContainingAll("H100-PERPETUAL", "perpetuals, deliverable forwards or payoffs");
+        assertThat(rig.venue("a").history()).isEmpty();
     }
 }

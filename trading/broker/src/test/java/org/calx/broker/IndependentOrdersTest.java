@@ -12,6 +12,7 @@ import org.calx.broker.internal.Change;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.internal.orders.RejectCause;
 import org.calx.broker.routing.Strategy;
+import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.VenuePort.Feature;
 import org.calx.model.Side;
 import org.junit.jupiter.api.Test;
@@ -173,5 +174,32 @@ class IndependentOrdersTest {
         desk.rig.venue("a").silence(false);
         assertThat(desk.run(60_000).order(close).filledLots()).isEqualTo(10);
         assertThat(desk.rig.reports().order("bob", opening).filledLots()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"limit sweep, 249", "limit iceberg, 249", "limit peg, 248", "limit shortest-queue, 248"})
+    void anOrderForTheCloseMovesForARestingOrderAndThenReturns(String type, long restingCents) {
+        Desk desk = desk(false);
+        String bobs = desk.submit("bob", Side.SELL, "at-close", 40, 245);
+        String anns = submit(desk.run(200), "ann", Side.BUY, type, 10, 249);
+        assertThat(desk.run(500).sent("a"))
+                .extracting(ChildOrder::priceMicros)
+                .containsExactly(245 * CENT, restingCents * CENT, (restingCents + 1) * CENT);
+
+        desk.rig.apply(new Input.Cancel("ann", anns));
+        desk.run(500).rig.venue("a").closeAuction(245 * CENT);
+        assertThat(desk.run(200).rig.reports().order("bob", bobs).filledLots()).isEqualTo(40);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, sweep, 249", "true, at-close, 249", "false, at-close, 244"})
+    void anOrderForTheCloseStaysIfItMayBeCrossedOrTheOtherIsForTheCloseToo(
+            boolean matchesItself, String strategy, long restingCents) {
+        Desk desk = desk(matchesItself);
+        desk.submit("bob", Side.SELL, "at-close", 40, 245);
+        desk.run(200).buy(strategy, 10, 249);
+        assertThat(desk.run(2_000).sent("a"))
+                .extracting(ChildOrder::priceMicros)
+                .containsExactly(245 * CENT, restingCents * CENT);
     }
 }

@@ -168,4 +168,20 @@ class SpreadsAndQuartersTest extends FollowedVenue {
         assertThat(order("close").averagePriceMicros()).isEqualTo(249 * CENT);
         assertThat(order("close").status()).isEqualTo(OrderView.Status.CANCELLED);
     }
+
+    @Test
+    void theHouseFillsACloseThatABookShowsButNotATryForImpliedLots() {
+        rig.apply(new Input.Extended(new Change.ExitRules(true)));
+        trade("ann", JAN, 3, 250);
+        rig.venue("a").reject("not_enough_funds");
+        rig.apply(new Input.Submit("ann", new OrderRequest("close", JAN, Side.SELL, 3, 0, "", Map.of())));
+        rig.run(300);
+        assertThat(sent().side()).as("the try was sent").isEqualTo(Side.SELL);
+        assertThat(lots("house")).isEmpty();
+
+        rig.venue("a").book(JAN).add(Side.BUY, 249 * CENT, 3);
+        rig.run(2_000);
+        assertThat(lots("house")).isEqualTo(Map.of(JAN, 3L));
+        assertThat(order("close").averagePriceMicros()).isEqualTo(249 * CENT);
+    }
 }

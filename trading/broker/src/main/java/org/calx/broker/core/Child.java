@@ -47,6 +47,9 @@ final class Child {
     /** The total that the venue reported with a final status, or -1. Its fills may still be on their way. */
     long finalLots = -1;
 
+    /** Whether it was sent at its order's worst price, which no book showed. */
+    boolean triesImpliedLots;
+
     boolean cancelWanted;
     String reason = "";
     /** The code of its rejection, or null if the venue has given none. */

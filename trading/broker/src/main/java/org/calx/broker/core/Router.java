@@ -254,7 +254,10 @@ final class Router {
     /** Whether a child rests short of its limit, or apart from another client's order, for a reason that has passed. */
     private boolean isHeldBack(Child child) {
         Parent parent = child.parent;
-        if (!parent.how().takes() && (parent.how() != Strategy.How.SLICES || parent.limitMicros == 0)) {
+        boolean restsAtLimit = parent.how().takes()
+                || parent.how() == Strategy.How.SLICES && parent.limitMicros != 0
+                || parent.how() == Strategy.How.AUCTION && state.hasIndependentOrders;
+        if (!restsAtLimit) {
             return false;
         }
         Survey survey = survey(parent);
@@ -276,6 +279,7 @@ final class Router {
         Survey survey = survey(parent);
         Selection selection = new Selection(state, survey);
         List<Slice> slices = selection.choose(lots);
+        boolean triesImpliedLots = false;
         if (slices.isEmpty() && parent.awaitsMinimum()) {
             explain(survey);
             return;
@@ -289,6 +293,7 @@ final class Router {
             slices = survey.crossing(lots, Long.MAX_VALUE);
             if (slices.isEmpty() && !restsRemainder(parent)) {
                 slices = selection.implied(lots);
+                triesImpliedLots = true;
             }
         }
         if (slices.isEmpty() && restsRemainder(parent)) {
@@ -309,6 +314,7 @@ final class Router {
         }
         for (Slice slice : slices) {
             Child child = children.place(parent, slice.listing(), Placement.order(state, parent, slice, slowestNs));
+            child.triesImpliedLots = triesImpliedLots;
             decision.children()
                     .add(new Decision.Placed(
                             child.order.id(),
@@ -339,12 +345,10 @@ final class Router {
         boolean isWanted = parent.replacement == null
                 && (parent.cancelReason.isEmpty() || parent.isImmediate())
                 && sign * (parent.venueLimitMicros() - priceMicros) >= 0;
-        // A try for implied lots is at the order's worst price, which no book has shown.
-        long bestMicros = rejected.listing.depth(parent.side.opposite()).bestMicros();
-        boolean wasBlind = state.hasIndependentOrders
-                && rejected.listing.isLeg()
-                && (bestMicros == 0 || !parent.reaches(rejected.priceMicros(), bestMicros));
-        if (isWanted && !wasBlind && lots > 0 && survey(parent).ladder().sweep(lots) == 0) {
+        if (isWanted
+                && !rejected.triesImpliedLots
+                && lots > 0
+                && survey(parent).ladder().sweep(lots) == 0) {
             booking.fillFromHouse(parent, lots, priceMicros);
             rejected.listing.route.flag(
                     "exit " + rejected.order.id(),

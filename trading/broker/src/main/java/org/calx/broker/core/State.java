@@ -127,7 +127,15 @@ final class State implements Prices {
     }
 
     Market market(String name) {
-        return found(markets.get(name), BrokerException.Reason.UNKNOWN_INSTRUMENT, "instrument ", name);
+        Market market = markets.get(name);
+        if (market == null) {
+            String hint = followed.isEmpty()
+                    ? ""
+                    : "; the broker does not offer a venue's perpetuals, deliverable forwards or payoffs";
+            throw new BrokerException(
+                    BrokerException.Reason.UNKNOWN_INSTRUMENT, "there is no instrument " + name + hint);
+        }
+        return market;
     }
 
     Route route(String name) {

@@ -122,12 +122,19 @@ final class Survey {
         long wanted = listing.toVenue(parent.venueLimitMicros(), parent.side);
         long limit = wanted;
         for (Child own : listing.live) {
-            if (isInTheWay(own) && !tradesBehind(own, wanted)) {
+            if (isInTheWay(own) && !givesWay(own) && !tradesBehind(own, wanted)) {
                 limit = parent.cap(limit, own.order.priceMicros() - parent.side.sign() * listing.contract.tickMicros());
             }
         }
         isHeldBack |= limit != wanted;
         return limit;
+    }
+
+    /** Whether a child waits for the closing auction, and so must move for an order that can trade before it. */
+    private boolean givesWay(Child own) {
+        return state.hasIndependentOrders
+                && own.order.type() == ChildOrder.Type.AT_CLOSE
+                && parent.how() != Strategy.How.AUCTION;
     }
 
     /** Whether a child is on the other side, and may not trade with this order. */
