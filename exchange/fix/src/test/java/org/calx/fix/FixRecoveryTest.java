@@ -210,4 +210,31 @@ class FixRecoveryTest {
                 .isInstanceOf(UserError.class)
                 .hasMessageContaining("in use by another gateway");
     }
+
+    @Test
+    void aForgottenOrderHasAnotherCodeThanAnAbsentOneAlsoAfterARestart() {
+        String status = "11=a|54=1|55=" + SmallVenue.SYMBOL;
+        trader.send("H", status).expect("150=I|39=8|103=5");
+        trader.send("H", status + "|37=123").expect("150=I|39=8|103=99");
+        trader.order("a", "54=1|38=1|40=1").drain();
+        venue.stop();
+        venue.mark(1, 2_500_000);
+        venue.startAfterPruning();
+
+        String forgottenUntil;
+        try (FixClient again = venue.trader(FixVersion.FIX44)) {
+            forgottenUntil = again.send("H", status)
+                    .expect("150=I|39=8|103=99|58=HISTORY_UNAVAILABLE*")
+                    .get(168);
+            assertThat(forgottenUntil).startsWith("20");
+        }
+        venue.crash();
+        venue.start(0);
+        try (FixClient later = venue.connect(FixVersion.FIX44, "LATER").logOn(SmallVenue.KEY, SmallVenue.SECRET, "");
+                FixClient maker =
+                        venue.connect(FixVersion.FIX44, "MAKER").logOn(FixVenue.MAKER_KEY, SmallVenue.SECRET, "")) {
+            later.send("H", status).expect("103=99|168=" + forgottenUntil);
+            maker.send("H", status).expect("103=5");
+        }
+    }
 }

@@ -4,6 +4,7 @@ import org.calx.fix.message.Rejection;
 
 /** FIX's reason codes for rejections. Only values that FIX 4.4 and 5.0 SP2 share are used; the Text has the exact reason. */
 final class Codes {
+    static final int UNKNOWN_ORDER = 5;
     static final int OTHER = 99;
 
     private Codes() {}
@@ -25,7 +26,7 @@ final class Codes {
                     "DRAWDOWN",
                     "TOO_MANY_ORDERS" -> 3;
             case "INSTRUMENT_EXPIRED", "DATE_PASSED" -> 4;
-            case "UNKNOWN_ORDER" -> 5;
+            case "UNKNOWN_ORDER" -> UNKNOWN_ORDER;
             case "DUPLICATE_CLIENT_ORDER_ID" -> 6;
             case Requests.NOT_EXECUTED, "DEADLINE_PASSED" -> 8;
             case "NOT_IMPLEMENTED", "TIME_IN_FORCE_NOT_ALLOWED" -> 11;

@@ -47,7 +47,8 @@ public final class FixApplication implements SessionListener, EventReader {
     /** Restores the state in a journal. */
     public FixApplication(Journal journal, Sessions sessions, VenueMirror mirror, ExchangeClient client) {
         this.journal = journal;
-        desk = new Desk(mirror, sessions, new Orders(journal));
+        restoredNs = Long.parseLong(Objects.requireNonNullElse(journal.get(CURSOR_TIME), "0"));
+        desk = new Desk(mirror, sessions, new Orders(journal, restoredNs, mirror::estimatedLogNs));
         reporter = new OrderReporter(desk);
         tradeReports = new TradeReports(desk, journal);
         corrections = new Corrections(desk, tradeReports);
@@ -55,7 +56,6 @@ public final class FixApplication implements SessionListener, EventReader {
         marketData = new MarketData(desk);
         requests = new Requests(desk, journal, client, handlers(), this::commit);
         restoredSequence = cursor(journal);
-        restoredNs = Long.parseLong(Objects.requireNonNullElse(journal.get(CURSOR_TIME), "0"));
         readSequence = restoredSequence;
         reportedSequence = readSequence;
         committedSequence = readSequence;

@@ -49,6 +49,9 @@ final class Order {
     long displayLots;
     long expireNs;
 
+    /** The log's time when it was last saved; 0 in a row of a release that did not keep this. */
+    long savedNs;
+
     Order(long orderId, int accountId, InstrumentView instrument, Side side) {
         this.orderId = orderId;
         this.accountId = accountId;
@@ -112,6 +115,7 @@ final class Order {
                 lots, tradedLots, costTicks, hasChain ? row.number() : 0, hasChain ? row.number() : 0, end));
         effect = row.hasMore() ? PositionEffect.of(row.integer()) : PositionEffect.NONE;
         mayTrail = row.hasMore() ? row.flag() : triggerTicks != NO_PRICE;
+        savedNs = row.hasMore() ? row.number() : 0;
     }
 
     private static List<String> texts(Row row) {
@@ -151,7 +155,7 @@ final class Order {
                         totals.end())
                 + row(ids().accepted())
                 + row(ids().later())
-                + Row.of(totals.bustedLots(), totals.restatedLots(), effect.ordinal(), mayTrail);
+                + Row.of(totals.bustedLots(), totals.restatedLots(), effect.ordinal(), mayTrail, savedNs);
     }
 
     void setTerms(OrderType orderType, TimeInForce validity, boolean postOnly) {

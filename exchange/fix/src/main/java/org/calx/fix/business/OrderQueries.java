@@ -2,6 +2,7 @@ package org.calx.fix.business;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.calx.fix.message.Fields;
 import org.calx.fix.message.Rejection;
 import org.calx.fix.message.Reply;
@@ -20,14 +21,25 @@ final class OrderQueries {
     void status(Request request) {
         Desk.checkAccount(request, request.body());
         Order order = desk.orders().named(request, Tag.CL_ORD_ID);
-        Reply report = order != null
-                ? Reports.status(request.session(), order, desk.nowNs())
-                : Reports.withoutOrder(request, 'I', Reports.STATUS_EXEC_ID)
-                        .set(Tag.ORD_REJ_REASON, 5)
-                        .set(
-                                Tag.TEXT,
-                                "UNKNOWN_ORDER: this gateway does not know it; it may have been entered elsewhere or long ago");
+        Reply report = order != null ? Reports.status(request.session(), order, desk.nowNs()) : notFound(request);
         request.send(report.echo(request.body(), Tag.ORD_STATUS_REQ_ID));
+    }
+
+    /** FIX has no code for an order that may have existed, so that case gets Other. */
+    private Reply notFound(Request request) {
+        Reply report = Reports.withoutOrder(request, 'I', Reports.STATUS_EXEC_ID);
+        // An OrderID can be of an order that ended before its account had a session here.
+        boolean hasOrderId = Orders.hasOrderId(request);
+        Optional<Long> forgottenUntilNs = desk.orders().forgottenUntilNs(request.accountId());
+        if (!hasOrderId && forgottenUntilNs.isEmpty()) {
+            return report.set(Tag.ORD_REJ_REASON, Codes.UNKNOWN_ORDER)
+                    .set(Tag.TEXT, "UNKNOWN_ORDER: this session has entered no such order");
+        }
+        if (!hasOrderId) {
+            report.time(Tag.EFFECTIVE_TIME, forgottenUntilNs.orElseThrow()).time(Tag.TRANSACT_TIME, desk.nowNs());
+        }
+        return report.set(Tag.ORD_REJ_REASON, Codes.OTHER)
+                .set(Tag.TEXT, "HISTORY_UNAVAILABLE: this gateway cannot know whether the order existed");
     }
 
     /** Reports the account's open orders, whichever session or protocol entered them. */

@@ -5,8 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.fix.message.Tag;
@@ -24,8 +27,12 @@ final class Orders {
     private static final String ORDER = "order ";
     private static final Pattern ORDER_ID = Pattern.compile("\\d{1,18}");
     private static final String FILL = "fill ";
+    private static final String FORGOTTEN = "forgotten ";
+    private static final int ALL_ACCOUNTS = -1;
 
     private final Journal journal;
+    private final LongSupplier logClockNs;
+    private final Map<Integer, Long> forgottenNsByAccount = new HashMap<>();
     private final Map<Long, Order> byId = new HashMap<>();
     private final Map<Name, Order> byName = new HashMap<>();
     private final SequencedSet<Order> closed = new LinkedHashSet<>();
@@ -34,10 +41,36 @@ final class Orders {
 
     private record Name(long sessionId, String clOrdId) {}
 
-    Orders(Journal journal) {
+    /** Restores the orders of a journal that reflects the log up to {@code restoredNs}. */
+    Orders(Journal journal, long restoredNs, LongSupplier logClockNs) {
         this.journal = journal;
+        this.logClockNs = logClockNs;
         journal.forEach(ORDER, (id, row) -> index(new Order(Long.parseLong(id), new Row(row))));
         journal.forEach(FILL, (execId, orderId) -> orderIdByExecId.put(execId, Long.valueOf(orderId)));
+        journal.forEach(
+                FORGOTTEN,
+                (accountId, timeNs) -> forgottenNsByAccount.put(Integer.valueOf(accountId), Long.valueOf(timeNs)));
+
+        // Earlier releases kept no times, and did not note whose orders they forgot.
+        List<Order> undated =
+                byId.values().stream().filter(order -> order.savedNs == 0).toList();
+        undated.forEach(order -> order.savedNs = restoredNs);
+        if (undated.size() >= MAX_CLOSED && forgottenNsByAccount.isEmpty()) {
+            noteForgotten(ALL_ACCOUNTS, restoredNs);
+        }
+    }
+
+    /** Returns the log's time up to which orders of an account's sessions may be forgotten; empty if none is. */
+    Optional<Long> forgottenUntilNs(int accountId) {
+        return Stream.of(accountId, ALL_ACCOUNTS)
+                .map(forgottenNsByAccount::get)
+                .filter(Objects::nonNull)
+                .max(Long::compare);
+    }
+
+    /** Returns whether a request names its order by OrderID. */
+    static boolean hasOrderId(Request request) {
+        return ORDER_ID.matcher(request.body().text(Tag.ORDER_ID, "")).matches();
     }
 
     /** The order with this OrderID, or null. */
@@ -52,9 +85,8 @@ final class Orders {
 
     /** The order of the request's account that it names by OrderID, else by the ClOrdID in a tag; or null. */
     Order named(Request request, int clOrdIdTag) {
-        String orderId = request.body().text(Tag.ORDER_ID, "");
-        Order order = ORDER_ID.matcher(orderId).matches()
-                ? byId(Long.parseLong(orderId))
+        Order order = hasOrderId(request)
+                ? byId(Long.parseLong(request.body().text(Tag.ORDER_ID)))
                 : byClOrdId(request.session(), request.body().text(clOrdIdTag, ""));
         return order != null && order.accountId == request.accountId() ? order : null;
     }
@@ -70,6 +102,7 @@ final class Orders {
 
     /** Notes a new or changed order. */
     void save(Order order) {
+        order.savedNs = logClockNs.getAsLong();
         index(order);
         changed.add(order);
         if (closed.size() > MAX_CLOSED) {
@@ -144,5 +177,13 @@ final class Orders {
         changed.remove(order);
         unindex(order);
         journal.remove(ORDER + order.orderId);
+        if (order.sessionId != 0 && !order.isQuote) {
+            noteForgotten(order.accountId, order.savedNs);
+        }
+    }
+
+    private void noteForgotten(int accountId, long timeNs) {
+        long latestNs = forgottenNsByAccount.merge(accountId, timeNs, Math::max);
+        journal.put(FORGOTTEN + accountId, Long.toString(latestNs));
     }
 }

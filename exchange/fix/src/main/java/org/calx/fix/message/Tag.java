@@ -60,6 +60,7 @@ public final class Tag {
     public static final int EXEC_TYPE = 150;
     public static final int LEAVES_QTY = 151;
     public static final int SECURITY_TYPE = 167;
+    public static final int EFFECTIVE_TIME = 168;
     public static final int MATURITY_MONTH_YEAR = 200;
     public static final int PUT_OR_CALL = 201;
     public static final int STRIKE_PRICE = 202;

@@ -54,6 +54,7 @@ public enum Tag {
     EXEC_TYPE(150, "ExecType"),
     LEAVES_QTY(151, "LeavesQty"),
     SECURITY_TYPE(167, "SecurityType"),
+    EFFECTIVE_TIME(168, "EffectiveTime"),
     MATURITY_MONTH_YEAR(200, "MaturityMonthYear"),
     PUT_OR_CALL(201, "PutOrCall"),
     STRIKE_PRICE(202, "StrikePrice"),

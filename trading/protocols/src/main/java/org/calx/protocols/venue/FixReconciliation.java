@@ -1,11 +1,15 @@
 package org.calx.protocols.venue;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
@@ -22,6 +26,9 @@ import org.calx.model.Side;
 final class FixReconciliation {
     private static final int WINDOW = 16;
 
+    /** Allows for rounded times, and for an answer that is read after the clock was. */
+    private static final Duration CLOCK_MARGIN = Duration.ofSeconds(1);
+
     final long requestId;
     long heardNs;
     private final String name;
@@ -30,6 +37,9 @@ final class FixReconciliation {
     private final Deque<ChildOrder> unasked;
     private final Map<Long, ChildOrder> asked = new HashMap<>();
     private final Map<Long, ChildReport> reports = new TreeMap<>();
+    /** The children that the venue may have forgotten. Unless it lists them as open, an operator must resolve them. */
+    private final Set<Long> forgotten = new TreeSet<>();
+
     private final Query open;
     /** Null unless the venue is asked for them. */
     private final Query positions;
@@ -79,11 +89,17 @@ final class FixReconciliation {
         ChildOrder order = isCurrent ? asked.remove(venue.names.idOf(message.clientId())) : null;
         if (order != null && report == null) {
             String subject = "order " + venue.names.of(order.id());
-            if (message.cause() != OrderReport.Cause.UNKNOWN_ORDER || venue.log.lots(order.id()) > 0) {
+            Optional<Duration> known = message.knownPeriod();
+            boolean isNotFound = message.cause() == OrderReport.Cause.UNKNOWN_ORDER || known.isPresent();
+            if (!isNotFound || venue.log.lots(order.id()) > 0) {
                 throw new MisfitException("the venue gives no status of " + subject + ": " + message.text());
             }
             if (nowNs - Math.max(order.sentNs(), connectedNs) < OrderNames.IN_FLIGHT_NS) {
                 throw new MisfitException(subject + " may still arrive");
+            }
+            if (known.isPresent() && known.get().minus(CLOCK_MARGIN).toNanos() <= nowNs - order.sentNs()) {
+                forgotten.add(order.id());
+                venue.notices.add("forgotten", "the venue may have forgotten " + subject);
             }
         }
         askNext();
@@ -92,6 +108,7 @@ final class FixReconciliation {
     /** The answer, or null while a part is missing. @param waits whether to wait for the queries, which some venues never answer */
     VenueState result(boolean waits, long nowNs) {
         if (!asked.isEmpty()
+                || !reports.keySet().containsAll(forgotten)
                 || waits
                         && Stream.of(open, positions, funds)
                                 .anyMatch(query -> query != null && !query.hasEnded(nowNs))) {

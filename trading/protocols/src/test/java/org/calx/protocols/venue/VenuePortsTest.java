@@ -3,135 +3,38 @@ package org.calx.protocols.venue;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.event.ExchangeEvent;
-import org.calx.app.config.ConfigFile;
 import org.calx.broker.internal.VenueNews;
 import org.calx.broker.venue.ChildOrder;
 import org.calx.broker.venue.ChildReport;
 import org.calx.broker.venue.ChildReport.Status;
-import org.calx.broker.venue.VenueBook;
 import org.calx.broker.venue.VenueBook.Level;
 import org.calx.broker.venue.VenueCorrection;
-import org.calx.broker.venue.VenueFactory;
 import org.calx.broker.venue.VenueFill;
-import org.calx.broker.venue.VenueListener;
-import org.calx.broker.venue.VenuePort;
 import org.calx.broker.venue.VenueState;
 import org.calx.connect.fix.Fields;
 import org.calx.connect.internal.fix.OrderReport;
 import org.calx.margin.ScenarioArray;
+import org.calx.model.BlockKind;
+import org.calx.model.BlockTerms;
+import org.calx.model.ShortText;
 import org.calx.model.Side;
 import org.calx.protocols.client.BrokerRig;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.SmallVenue;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Each type of port against a real gateway, whose book has 10 to 14 lots at each of 2.51 to 2.55 and 2.49 to 2.45. */
-class VenuePortsTest implements VenueListener {
-    private static final String SYMBOL = SmallVenue.SYMBOL;
-
-    @TempDir
-    Path folder;
-
-    private final Map<Long, ChildReport> reports = new HashMap<>();
-    private final Map<String, VenueFill> fills = new LinkedHashMap<>();
-    private final Map<Long, VenueState> states = new HashMap<>();
-    private final List<String> breaks = new ArrayList<>();
-    private final Map<String, Long> corrections = new HashMap<>();
-    private final List<VenueNews.Reduced> cuts = new ArrayList<>();
-    private AcceptorVenue venue;
-    private Cable cable;
-    private Cable orderCable;
-    private VenuePort port;
-    private VenueBook book;
-    private long tradedLots;
-    private int connections;
-    private long aheadNs;
-    private long lastRequest;
-
-    private void open(String type) throws IOException {
-        if (venue == null) {
-            venue = new AcceptorVenue(folder.resolve("gateway"));
-            cable = new Cable(type.startsWith("fix") ? venue.acceptor.address().port() : venue.gateway.port());
-            orderCable =
-                    type.endsWith("binary") ? new Cable(venue.binary.address().port()) : cable;
-        }
-        String keys = type.startsWith("fix")
-                ? "address = \"127.0.0.1:%d\", sender = B, account = 12, target = CALX, user = %s, password = %s, heartbeat = 60s, version = \""
-                        + (type.contains("50") ? "5.0SP2" : "4.4") + "\", reset-on-logon = " + type.contains("reset")
-                : "url = \"http://127.0.0.1:%d\", key = %s, secret = %s, cancel-on-disconnect = false";
-        keys += type.endsWith("binary") ? ", binary = \"127.0.0.1:" + orderCable.port() + '"' : "";
-        Path file = Files.writeString(
-                folder.resolve("v.conf"),
-                "v { " + keys.formatted(cable.port(), SmallVenue.KEY, SmallVenue.SECRET) + " }");
-        VenueFactory factory = ServiceLoader.load(VenueFactory.class).stream()
-                .map(ServiceLoader.Provider::get)
-                .filter(each -> type.startsWith(each.type()))
-                .findFirst()
-                .orElseThrow();
-        port = factory.create(ConfigFile.readWithAnyKeys(file), "v", folder.resolve("port"));
-        port.start(Set.of(SYMBOL, "NOT-LISTED"), this);
-        book = null;
-        int before = connections;
-        until("the port has a book", () -> connections > before && book != null);
-    }
-
-    @AfterEach
-    void close() throws IOException {
-        port.close();
-        cable.close();
-        orderCable.close();
-        venue.close();
-    }
-
-    private long nowNs() {
-        return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis()) + aheadNs;
-    }
-
-    private void until(String what, BooleanSupplier condition) {
-        Poll.until(what, () -> {
-            port.poll(nowNs());
-            return condition.getAsBoolean();
-        });
-    }
-
-    private ChildOrder buy(long id, long lots, long priceMicros, ChildOrder.Type type) {
-        ChildOrder order = new ChildOrder(id, SYMBOL, Side.BUY, lots, priceMicros, type, 0, 0, "", nowNs());
-        port.send(order);
-        return order;
-    }
-
-    private boolean has(long id, Status status) {
-        return reports.containsKey(id) && reports.get(id).status() == status;
-    }
-
-    private VenueState reconcile(ChildOrder... orders) {
-        states.clear();
-        until("the venue has answered", () -> {
-            if (states.isEmpty()) {
-                port.reconcile(++lastRequest, List.of(orders));
-            }
-            return !states.isEmpty();
-        });
-        return states.values().iterator().next();
-    }
-
+class VenuePortsTest extends ConnectedPort {
     @ParameterizedTest
     @ValueSource(strings = {"calx", "calx-binary", "deribit", "fix44", "fix50"})
     void tradesCancelsAndReconcilesAfterARestart(String type) throws IOException {
@@ -213,6 +116,51 @@ class VenuePortsTest implements VenueListener {
         assertThat(nowNs() - order.sentNs()).isGreaterThanOrEqualTo(OrderNames.IN_FLIGHT_NS);
         assertThat(states.get(1L).orders()).isEmpty();
         assertThat(reports).isEmpty();
+    }
+
+    /** The order is a minute old at 10:00. */
+    @ParameterizedTest
+    @CsvSource({"09:58:00, true", "09:59:30, false"})
+    void anOrderIsOmittedOnlyIfTheVenueCannotHaveForgottenIt(String forgottenUntil, boolean isOmitted)
+            throws IOException {
+        open("fix44");
+        ChildOrder order = new ChildOrder(8, SYMBOL, Side.BUY, 1, 2_510_000, ChildOrder.Type.LIMIT, 0, 0, "", nowNs());
+        long laterNs = order.sentNs() + TimeUnit.MINUTES.toNanos(1);
+        FixReconciliation reconciliation = new FixReconciliation(1, List.of(order), (FixVenue) port, laterNs);
+        String answer = "35=8|150=I|39=8|11=b-8|103=99|58=HISTORY_UNAVAILABLE|60=20261126-10:00:00|168=20261126-%s|"
+                .formatted(forgottenUntil);
+        reconciliation.onStatus(new OrderReport(Fields.of(answer.replace('|', '\u0001'))), null, laterNs);
+
+        assertThat(reconciliation.result(false, laterNs) != null).isEqualTo(isOmitted);
+    }
+
+    /** The trades that a port reports are what triggers the broker's stops. */
+    @ParameterizedTest
+    @ValueSource(strings = {"calx", "fix44"})
+    void aBlockIsNotReportedAsATrade(String type) throws IOException {
+        open(type);
+        venue.offerBlocks();
+        BlockTerms terms = new BlockTerms(1, BlockKind.BLOCK, Side.BUY, 255, 10);
+        long blockId = venue.done(venue.operator.proposeBlock(
+                        SmallVenue.TRADER_ACCOUNT, terms, ShortText.high("deal"), ShortText.low("deal")))
+                .reference();
+        venue.confirmBlock(blockId, terms, "deal");
+        buy(1, 3, 2_510_000, ChildOrder.Type.IMMEDIATE_OR_CANCEL);
+
+        until("the later trade is reported", () -> tradedLots > 0);
+        assertThat(tradedLots).isEqualTo(3);
+    }
+
+    /** Unlike Calx, Deribit publishes blocks among the other trades. */
+    @ParameterizedTest
+    @CsvSource({"block_trade_id, 0", "combo_trade_id, 0", "trade_id, 10"})
+    void aPublishedTradeIsReportedOnlyIfABookSetItsPrice(String idField, long reportedLots) throws IOException {
+        open("deribit");
+        Map<String, ?> trade = Map.of("instrument_name", SYMBOL, "price", 3, "amount", 10, idField, "7");
+        ((RpcVenue) port)
+                .onChannel("trades." + SYMBOL + ".100ms", JsonMapper.shared().valueToTree(List.of(trade)));
+
+        assertThat(tradedLots).isEqualTo(reportedLots);
     }
 
     @Test
@@ -327,66 +275,5 @@ class VenuePortsTest implements VenueListener {
         venue.done(venue.operator.callMargin(SmallVenue.TRADER_ACCOUNT));
         Poll.slowlyUntil("the gateway has the call", () -> reconcile(order) != null && !breaks.isEmpty());
         assertThat(breaks.getFirst()).matches("of [\\d.]+ USD on the broker is due at 20.*Z");
-    }
-
-    @Override
-    public void onCorrection(VenueCorrection correction) {
-        corrections.put(correction.executionId(), correction.priceMicros());
-    }
-
-    @Override
-    public void onBreak(String subject, String text) {
-        breaks.add(text);
-    }
-
-    @Override
-    public void onConnected() {
-        connections++;
-    }
-
-    @Override
-    public void onDisconnected(String reason) {
-        book = null;
-    }
-
-    @Override
-    public void onBook(VenueBook levels) {
-        book = levels;
-    }
-
-    @Override
-    public void onGap(String symbol) {}
-
-    @Override
-    public void onTrade(String symbol, long priceMicros, long lots) {
-        tradedLots += lots;
-    }
-
-    @Override
-    public void onMark(String symbol, long priceMicros) {}
-
-    @Override
-    public void onReport(ChildReport report) {
-        reports.merge(report.childId(), report, (old, next) -> old.status() == Status.WORKING ? next : old);
-    }
-
-    @Override
-    public void onFill(VenueFill fill) {
-        fills.put(fill.childId() + " " + fill.executionId(), fill);
-    }
-
-    @Override
-    public void onQuote(long requestId, String quoteId, long priceMicros, long lots) {}
-
-    @Override
-    public void onReconciled(long requestId, VenueState state) {
-        states.put(requestId, state);
-    }
-
-    @Override
-    public void onNews(VenueNews news) {
-        if (news instanceof VenueNews.Reduced reduced) {
-            cuts.add(reduced);
-        }
     }
 }

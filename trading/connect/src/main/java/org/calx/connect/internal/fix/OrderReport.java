@@ -1,6 +1,7 @@
 package org.calx.connect.internal.fix;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -56,6 +57,13 @@ public record OrderReport(Fields fields) {
             case "6" -> Cause.DUPLICATE;
             default -> Cause.OTHER;
         };
+    }
+
+    /** Returns how far back a Calx gateway knows every order, if it says that it may have forgotten this one. */
+    public Optional<Duration> knownPeriod() {
+        return fields.text(Tag.TEXT).startsWith("HISTORY_UNAVAILABLE") && fields.has(Tag.EFFECTIVE_TIME)
+                ? Optional.of(Duration.between(fields.time(Tag.EFFECTIVE_TIME), fields.time(Tag.TRANSACT_TIME)))
+                : Optional.empty();
     }
 
     public boolean isCorrection() {
