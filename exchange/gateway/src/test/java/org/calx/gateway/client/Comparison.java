@@ -4,7 +4,7 @@ import java.util.Set;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Answers without what belongs to one gateway: when it read something, and the trades that it has seen. */
+/** Answers without what belongs to one gateway: when it read something, and the trades and transfers that it has seen. */
 final class Comparison {
     private static final Set<String> OF_ONE_GATEWAY = Set.of(
             "timestamp",
@@ -15,6 +15,7 @@ final class Comparison {
             "last_update_timestamp",
             "event_sequence",
             "replaced",
+            "net_transfers",
             "average_price",
             "index_price",
             "estimated_delivery_price");
