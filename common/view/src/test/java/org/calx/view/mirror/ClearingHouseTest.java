@@ -54,7 +54,7 @@ class ClearingHouseTest {
         }
         assertThat(restarted.exchange.stateDigest()).isEqualTo(house.exchange.stateDigest());
         assertThat(restarted.exchange.events()).isEqualTo(house.exchange.events());
-        Judge judge = new Judge();
+        Judge judge = new Judge(house.ownSettlements);
         house.exchange.feed(0).poll(judge, Integer.MAX_VALUE);
         house.mirror.accounts().all().forEach(ClearingHouseTest::assertExplained);
         assertSameFromAnImage(house);
@@ -101,8 +101,13 @@ class ClearingHouseTest {
         private final Map<String, Long> feesMicros = new HashMap<>();
         private final Map<String, Long> movedLots = new HashMap<>();
         private final Map<Long, DeliveryChanged> deliveries = new HashMap<>();
+        private final Set<Long> ownSettlements;
         private long paidMicros;
         private boolean hasPosted;
+
+        Judge(Set<Long> ownSettlements) {
+            this.ownSettlements = ownSettlements;
+        }
 
         @Override
         public void onEvent(long sequence, long timestampNs, boolean lastOfCommand, ExchangeEvent event) {
@@ -111,7 +116,7 @@ class ClearingHouseTest {
                     reached.add(e.reason());
                     movedLots.merge(e.instrumentId() + " at " + e.priceMicros(), e.changeLots(), Long::sum);
                 }
-                case ExchangeEvent.Posted e -> posted(e, timestampNs / DAY_NS);
+                case ExchangeEvent.Posted e -> posted(e, sequence, timestampNs / DAY_NS);
                 case DeliveryChanged e -> delivered(e);
                 case ExchangeEvent.CommandResult e -> {
                     reached.add(e.reason());
@@ -126,7 +131,7 @@ class ClearingHouseTest {
             }
         }
 
-        private void posted(ExchangeEvent.Posted entry, long day) {
+        private void posted(ExchangeEvent.Posted entry, long sequence, long day) {
             reached.add(entry.kind());
             hasPosted = true;
             int from = entry.debitAccountId();
@@ -145,7 +150,10 @@ class ClearingHouseTest {
                 assertThat(feesMicros.merge(from + " on " + day, entry.amountMicros(), Long::sum))
                         .isLessThanOrEqualTo(RandomClearingHouse.DAILY_FEE_MICROS);
             } else {
-                advancedMicros[from] -= entry.amountMicros();
+                // Only the client itself may pay more than it was advanced.
+                advancedMicros[from] -= ownSettlements.contains(sequence)
+                        ? Math.min(advancedMicros[from], entry.amountMicros())
+                        : entry.amountMicros();
                 assertThat(entry.kind()).isEqualTo(JournalKind.TRANSFER);
                 assertThat(advancedMicros[from]).isNotNegative();
             }

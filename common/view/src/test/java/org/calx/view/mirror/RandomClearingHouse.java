@@ -2,8 +2,10 @@ package org.calx.view.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.EventFeed;
@@ -49,6 +51,9 @@ final class RandomClearingHouse {
     private static final long USD = Currency.MICROS;
     private static final int FUTURE = 1;
     private static final int STEPS_AN_HOUR = 20;
+
+    /** The first event of each settlement that its payer has ordered itself. */
+    final Set<Long> ownSettlements = new HashSet<>();
 
     final ToldExchange exchange = new ToldExchange();
     final VenueMirror mirror = new VenueMirror(Detail.HISTORY);
@@ -152,20 +157,21 @@ final class RandomClearingHouse {
         day++;
     }
 
+    private CompletableFuture<CommandOutcome> transfer(int actorId, int fromId, int toId, long micros) {
+        TransferPurpose purpose = TransferPurpose.of(random.nextInt(4));
+        if (actorId == fromId && purpose == TransferPurpose.SETTLEMENT) {
+            ownSettlements.add(exchange.events() + 1L);
+        }
+        return gateway.transferCash(actorId, fromId, toId, micros, Currency.USD, purpose);
+    }
+
     private CompletableFuture<CommandOutcome> any() {
         int account = 1 + random.nextInt(ACCOUNTS);
         int other = 1 + random.nextInt(ACCOUNTS);
         int id = List.of(FUTURE, forward, forward + 1).get(random.nextInt(3));
         long lots = 1 + random.nextInt(12);
         return switch (random.nextInt(32)) {
-            case 0, 1, 2 ->
-                gateway.transferCash(
-                        random.nextBoolean() ? 1 : account,
-                        account,
-                        other,
-                        25 * lots * USD,
-                        Currency.USD,
-                        TransferPurpose.of(random.nextInt(4)));
+            case 0, 1, 2 -> transfer(random.nextBoolean() ? 1 : account, account, other, 25 * lots * USD);
             case 3 -> gateway.giveUp(account, id, lots, other);
             case 4, 5 ->
                 gateway.takeUp(
