@@ -44,6 +44,9 @@ record BridgeRecovery(Bridge bridge) implements DealHooks {
                         Requests.once(sql, note.id(1), note.rest(3), Kind.WITHDRAWAL.name(), () -> note.number(2)));
         recovery.onLostNote(
                 Refunds.NOTE, (sql, note) -> new Refunds(bridge.cash, new Book(sql, bridge.nowS())).onLost(note));
+        recovery.onLostNote(
+                LostTransfers.DEPOSIT_NOTE,
+                (sql, note) -> new LostTransfers(bridge.cash, new Book(sql, bridge.nowS())).onLostDeposit(note));
         recovery.compareBy(this::reportHalt);
         recovery.onDecision(STORE, (sql, _, _) -> {
             sql.update("DELETE FROM fact WHERE name = ?", Book.UNUSABLE);

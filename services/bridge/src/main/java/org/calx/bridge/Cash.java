@@ -37,6 +37,9 @@ record Cash(Payments payments, Settings settings) {
 
     /** Puts a transfer into the state holding, paying or returning, and starts that state's payment. */
     Transfer start(Book book, Transfer t, State state) {
+        if (t.kind == Kind.DEPOSIT && state == State.HOLDING) {
+            runtime().recovery().note(book.sql(), LostTransfers.DEPOSIT_NOTE, t.id, t.requestKey);
+        }
         Journal journal = journal(book);
         DealId deal = t.dealId();
         Journal.Label label =

@@ -7,6 +7,7 @@ import org.calx.service.internal.recovery.CashCommand;
 import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.Difference;
 import org.calx.service.internal.recovery.LostMove;
+import org.calx.service.internal.recovery.LostNote;
 import org.calx.service.internal.recovery.OpenItem;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
@@ -14,8 +15,19 @@ import org.calx.service.internal.recovery.RecoveryApi.ItemState;
 
 /** Transfers whose cash the log has moved, and that the store lacks. Each has an open item, which its chain's message can explain. */
 record LostTransfers(Cash cash, Book book) {
+    /** The kind of note that gives a deposit's id and its request key, which names its chain and message. */
+    static final String DEPOSIT_NOTE = "deposit_message";
+
+    /** With a lost deposit's id, the fact that holds its request key. */
+    private static final String MESSAGE = "message of ";
+
     /** With a transfer's id, the fact that the store lacks it. */
     private static final String LACKED = "lacked ";
+
+    /** Takes the book of all chains. */
+    void onLostDeposit(LostNote note) {
+        book.setFact(MESSAGE + note.number(1), note.rest(2));
+    }
 
     void onCashMoved(long id) {
         if (book.find(id).isEmpty()) {
@@ -40,13 +52,14 @@ record LostTransfers(Cash cash, Book book) {
         }
     }
 
-    /** Stores a deposit without crediting it, and returns true, if a lost transfer has given its account that amount. */
+    /** Stores a deposit without crediting it, and returns true, if a lost transfer has credited it. */
     boolean adoptDeposit(Transfer deposit) {
         List<OpenItem> credits = credits(deposit);
         Optional<OpenItem> undecided =
                 credits.stream().filter(item -> item.state == ItemState.OPEN).findFirst();
         if (undecided.isPresent()) {
             deposit.id = idOf(undecided.get());
+            deposit.accountId = payee(undecided.get(), deposit.micros).orElseThrow();
             deposit.chainId = book.chainId();
             deposit.createdS = book.nowS();
             cash.restoreEntries(book, book.move(deposit, State.DONE, null));
@@ -70,14 +83,30 @@ record LostTransfers(Cash cash, Book book) {
                                 paid.accountId() == cash.settings().accountId() && !paid.isHold() && !paid.isRelease());
     }
 
-    /** The log may also have a credit's reversal, if the store has gone back twice. */
     private List<OpenItem> credits(Transfer deposit) {
-        int ownId = cash.settings().accountId();
         return items().open(Recovery.PAYMENTS).stream()
-                .filter(item -> hasPaid(item, ownId, deposit.accountId, deposit.micros)
-                        && !hasPaid(item, deposit.accountId, ownId, deposit.micros))
+                .filter(item -> isCreditOf(item, deposit))
                 .filter(item -> book.on(Book.ALL_CHAINS).find(idOf(item)).isEmpty())
                 .toList();
+    }
+
+    /** An earlier release logged no message, so its credits are recognised by account and amount. */
+    private boolean isCreditOf(OpenItem item, Transfer deposit) {
+        Optional<Integer> payee = payee(item, deposit.micros);
+        return payee.isPresent()
+                && book.on(Book.ALL_CHAINS)
+                        .fact(MESSAGE + idOf(item), String.class)
+                        .map(key -> key.equals(deposit.requestKey))
+                        .orElse(payee.get() == deposit.accountId);
+    }
+
+    /** The account that an item has credited. The log may also have the reversal, if the store has gone back twice. */
+    private Optional<Integer> payee(OpenItem item, long micros) {
+        int ownId = cash.settings().accountId();
+        return logged(item).stream()
+                .map(CashCommand::toAccountId)
+                .filter(id -> hasPaid(item, ownId, id, micros) && !hasPaid(item, id, ownId, micros))
+                .findFirst();
     }
 
     private static boolean hasPaid(OpenItem item, int payerId, int payeeId, long micros) {

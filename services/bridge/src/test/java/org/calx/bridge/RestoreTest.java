@@ -274,6 +274,29 @@ class RestoreTest extends BridgeTestBase {
                 .isEqualTo(30 * DOLLAR);
     }
 
+    @Test
+    void aLostCreditIsRecognisedByItsMessageAlsoInAnotherAccount() throws IOException {
+        world.done(world.operator.recordLoss(GapKind.RESTORE, 1));
+        world.work();
+        int newcomer = world.books.venue().lastSkippedAccountId() + 1;
+        world.done(world.operator.openAccount(newcomer, "newcomer"));
+        world.stop();
+        Files.copy(folder.resolve("bridge.db"), folder.resolve("backup.db"));
+        world.restart();
+        world.deposit(world.alice, newcomer, 500);
+        world.settle();
+        book("brings 500.00");
+        world.stop();
+        Files.copy(folder.resolve("backup.db"), folder.resolve("bridge.db"), StandardCopyOption.REPLACE_EXISTING);
+        world.restart();
+
+        world.deposit(world.alice, ALICE, 500);
+        world.settle();
+
+        assertThat(world.gain(ALICE)).isEqualTo(1_000);
+        assertThat(world.call(0, "bridge.get_open_items")).hasSize(1);
+    }
+
     private void book(String description) {
         JsonNode item = world.call(0, "bridge.get_open_items").path(0);
         assertThat(item.toString()).contains(description);
