@@ -25,6 +25,7 @@ import org.calx.testkit.process.MemoryBucket;
 import org.calx.venue.internal.folder.Inventory;
 import org.calx.venue.internal.folder.MoveRecord;
 import org.calx.venue.internal.folder.Roster;
+import org.calx.venue.internal.move.BucketOwner;
 import org.calx.venue.internal.move.Move;
 import org.calx.venue.internal.restore.LostStores;
 import org.calx.venue.internal.settings.Safety;
@@ -185,6 +186,27 @@ class MoveTest {
         assertThatThrownBy(() ->
                         new Move(venue.folder, _ -> {}).run(Optional.empty(), Optional.of("s3://files/v"), variables()))
                 .hasMessageContaining("already holds files");
+    }
+
+    @Test
+    void aBucketWithoutFilesStillBelongsToItsVenue() throws IOException {
+        move(_ -> {});
+        bucket.objects.remove(PIECE);
+        // Another host has only the venue's key.
+        Files.delete(path("run/bucket.place"));
+        BucketOwner.claim(venue.folder);
+        Set<String> before = Set.copyOf(bucket.objects.keySet());
+        createVenue("other");
+        Files.writeString(venue.folder.masterKey(), "another key");
+
+        assertThatThrownBy(() ->
+                        new Move(venue.folder, _ -> {}).run(Optional.empty(), Optional.of("s3://files/v"), variables()))
+                .hasMessageContaining("belongs to another venue");
+        Files.writeString(path("secret"), SECRET);
+        venue.append("files { url = \"s3://files/v\", key-id = id, secret-file = secret, endpoint = \"%s\" }"
+                .formatted(bucket.endpoint()));
+        assertThatThrownBy(() -> BucketOwner.claim(venue.folder)).hasMessageContaining("belongs to another venue");
+        assertThat(bucket.objects).containsOnlyKeys(before);
     }
 
     @Test

@@ -17,6 +17,7 @@ import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 import org.calx.venue.VenueUpdate;
+import org.calx.venue.internal.move.BucketOwner;
 import org.calx.venue.internal.readiness.PublicAddress;
 import org.calx.venue.internal.restore.LostStores;
 import org.calx.venue.internal.status.Protection;
@@ -65,6 +66,7 @@ final class ApplyCommand implements Callable<Integer> {
         VenueFolder folder = VenueFolder.of(path);
         VenueDefinition wanted = ServiceCheck.read(folder);
         new Protection(folder).requireDurableCommits();
+        BucketOwner.claim(folder);
         LostStores stores = new LostStores(folder);
         stores.checkBeforeApply(wanted.services(), emptyStores);
         rewoundStores.forEach(service -> stores.allowRewind(wanted.services(), service, true));

@@ -32,6 +32,7 @@ import org.calx.venue.internal.drill.DrillSchedule;
 import org.calx.venue.internal.folder.Release;
 import org.calx.venue.internal.hosts.HostAgent;
 import org.calx.venue.internal.keys.WireGuard;
+import org.calx.venue.internal.move.BucketOwner;
 import org.calx.venue.internal.readiness.ClaimLink;
 import org.calx.venue.internal.status.Protection;
 import org.calx.venue.internal.status.StatusExporter;
@@ -118,6 +119,7 @@ public final class UpCommand implements Callable<Integer> {
                 warmUp = WarmUp.start();
             }
         }
+        BucketOwner.claim(folder);
         SiteStart site = new SiteStart(folder, Main.class.getName(), UpCommand::notice);
         Ending ending = Ending.on(site::stop);
         boolean isPrimary;

@@ -147,7 +147,7 @@ public final class FileStore implements DataHandler {
                 throw new NoSuchFileException(name);
             }
             // After a loss, a version that was read last must not pass for the one that was saved last.
-            if (isProbe || !space.name().startsWith(VOLUME)) {
+            if (isProbe || FOLDERS.equals(space.name())) {
                 storage.touch(space, name);
             }
             return isProbe ? Reply.of(HTTP_OK, "") : transfer(grant, space, name, null);

@@ -28,6 +28,9 @@ final class FolderStorage implements PieceStorage {
     /** The reads that have failed, which {@link #problem} repeats. */
     private final Map<Path, Read<?>> failed = new ConcurrentHashMap<>();
 
+    /** The latest time of any piece, for the spaces that have been written to. */
+    private final Map<Space, Long> latestMs = new ConcurrentHashMap<>();
+
     private interface Read<T> {
         T from(Path path) throws IOException;
     }
@@ -79,7 +82,30 @@ final class FolderStorage implements PieceStorage {
 
     @Override
     public void touch(Space space, String name) throws IOException {
-        Files.setLastModifiedTime(folder(space).resolve(name), FileTime.from(Environment.now()));
+        Files.setLastModifiedTime(folder(space).resolve(name), nextTime(space));
+    }
+
+    /** Recovery orders saves by their files' times, so these rise even if the clock goes back. Those of uploads only decide expiry. */
+    private FileTime nextTime(Space space) {
+        long nowMs = Environment.currentTimeMillis();
+        if (space.name().startsWith(FileStore.FOLDERS)) {
+            return FileTime.fromMillis(nowMs);
+        }
+        return FileTime.fromMillis(latestMs.compute(space, (_, knownMs) -> {
+            long lastMs = knownMs == null
+                    ? list(space).stream()
+                            .filter(piece -> !piece.name().startsWith("."))
+                            .mapToLong(Stored::usedMs)
+                            .max()
+                            .orElse(0)
+                    : knownMs;
+            return Math.max(nowMs, lastMs + 1);
+        }));
+    }
+
+    @Override
+    public void reload() {
+        latestMs.clear();
     }
 
     @Override
@@ -110,10 +136,7 @@ final class FolderStorage implements PieceStorage {
         if (StrictFiles.exists(file)) {
             return false;
         }
-        if (space.name().startsWith(FileStore.VOLUME)) {
-            // Recovery orders a volume's versions by these times, so all must come from the clock that touch uses.
-            Files.setLastModifiedTime(draft, FileTime.from(Environment.now()));
-        }
+        Files.setLastModifiedTime(draft, nextTime(space));
         DurableFiles.publish(draft, file);
         return true;
     }
@@ -125,6 +148,7 @@ final class FolderStorage implements PieceStorage {
 
     @Override
     public synchronized void dropIfEmpty(Space space) throws IOException {
+        latestMs.remove(space);
         try {
             Files.deleteIfExists(folder(space));
         } catch (DirectoryNotEmptyException _) {

@@ -2,6 +2,7 @@ package org.calx.grid.job;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -197,6 +199,39 @@ class BucketStorageTest {
 
         assertThatThrownBy(() -> BucketMark.checkOutside(disk, run)).hasMessageContaining("mount its disk");
         assertThat(disk).doesNotExist();
+    }
+
+    @Test
+    void anotherDiskInsideTheVenueIsNotStartedAgainEither() throws IOException {
+        Path memory = Path.of("/dev/shm");
+        assumeTrue(Files.isWritable(memory) && !Files.getFileStore(memory).equals(Files.getFileStore(folder)));
+        Path disk = Files.createTempDirectory(memory, "calx");
+        Path files = Files.createSymbolicLink(folder.resolve("files"), disk);
+        Path run = folder.resolve("run");
+        try {
+            BucketMark.checkOutside(files, run);
+        } finally {
+            Files.deleteIfExists(disk.resolve(".calx-files"));
+            Files.delete(disk);
+        }
+        Files.delete(files);
+
+        assertThatThrownBy(() -> BucketMark.checkOutside(files, run)).hasMessageContaining("mount its disk");
+    }
+
+    @Test
+    void theLastSaveInAFolderIsNewestAfterAWrongClockAndADownload() throws IOException {
+        String first = upload(new FileStore(folder, 1 << 20, new Tickets(Instant::now)), WEIGHTS);
+        Files.setLastModifiedTime(
+                folder.resolve("1/job-7/" + first), FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
+        FileStore restarted = new FileStore(folder, 1 << 20, new Tickets(Instant::now));
+
+        String second = upload(restarted, new byte[] {4});
+        archives(restarted).download(first, folder.resolve("outputs"));
+
+        assertThat(restarted.archives.newest(new PieceStorage.Space(ALICE, SPACE), first))
+                .map(KeptArchives.Reading::archive)
+                .contains(second);
     }
 
     @Test

@@ -18,11 +18,13 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.internal.s3.S3Client;
 import org.calx.support.internal.s3.S3Folder;
+import org.calx.venue.VenueFolder;
 
 /** Copies a folder to a bucket. Its files are named by their content, so one that has been compared need not be read again. */
 final class FolderMove implements Part {
     private static final String PROBE = ".probe";
 
+    private final VenueFolder venue;
     private final Path source;
     private final S3Folder bucket;
     private final String prefix;
@@ -36,7 +38,14 @@ final class FolderMove implements Part {
      * @param prefix of the objects' names; empty, or ending in a slash
      * @param isReplaced false for history, whose folder stays in use and whose bucket may hold older files
      */
-    FolderMove(Path source, S3Folder bucket, String prefix, boolean isReplaced, Consumer<String> progress) {
+    FolderMove(
+            VenueFolder venue,
+            Path source,
+            S3Folder bucket,
+            String prefix,
+            boolean isReplaced,
+            Consumer<String> progress) {
+        this.venue = venue;
         this.source = source;
         this.bucket = bucket;
         this.prefix = prefix;
@@ -56,6 +65,9 @@ final class FolderMove implements Part {
                 throw new UserError(
                         ExitCode.CONFLICT,
                         target() + " already holds files, which are not overwritten; name an empty folder");
+            }
+            if (isReplaced) {
+                BucketOwner.claim(venue, bucket);
             }
             beforeWriting.run();
             probe(session);

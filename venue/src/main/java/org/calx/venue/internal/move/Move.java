@@ -168,13 +168,14 @@ public final class Move {
         for (ServiceProvider provider : ServiceProvider.all()) {
             ServiceState state = new ServiceState(before, provider.name());
             S3Folder.ofFiles(after).filter(_ -> !state.usesBucket()).ifPresent(bucket -> state.bucketFolders()
-                    .forEach((name, path) -> parts.add(new FolderMove(path, bucket, name + "/", true, progress))));
+                    .forEach((name, path) ->
+                            parts.add(new FolderMove(folder, path, bucket, name + "/", true, progress))));
         }
         if (ColdBucket.of(before).filter(ColdBucket::copiesAtOnce).isEmpty()) {
             ColdBucket.of(after)
                     .filter(ColdBucket::copiesAtOnce)
                     .ifPresent(cold -> parts.add(
-                            new FolderMove(before.beside(ColdFiles.KEY), cold.folder(), "", false, progress)));
+                            new FolderMove(folder, before.beside(ColdFiles.KEY), cold.folder(), "", false, progress)));
         }
         return parts;
     }

@@ -49,22 +49,30 @@ public final class BucketMark {
     }
 
     /**
-     * Checks that a folder of customers' files outside the venue's is the one that the venue has used.
+     * Checks that a folder of customers' files outside the venue's folder or disk is the one that the venue has used.
      *
      * @param run the venue's folder of generated files
      * @throws UserError if it has lost its {@link PlaceMark}
      */
     public static void checkOutside(Path folder, Path run) {
         try {
-            if (!folder.startsWith(run.resolve("..").normalize())) {
-                new PlaceMark(
-                                run.resolve("files.place"),
-                                folder.resolve(".calx-files").toString())
-                        .claimFolder();
+            PlaceMark mark = new PlaceMark(
+                    run.resolve("files.place"), folder.resolve(".calx-files").toString());
+            Path venue = run.resolve("..").normalize();
+            if (mark.isExpected()
+                    || !folder.startsWith(venue)
+                    || !device(folder).equals(device(venue))) {
+                mark.claimFolder();
             }
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "customers' files cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    private static Object device(Path path) throws IOException {
+        return StrictFiles.exists(path)
+                ? Files.getAttribute(path, "unix:dev")
+                : device(path.toAbsolutePath().getParent());
     }
 
     private static boolean hasFiles(Path folder) throws IOException {
