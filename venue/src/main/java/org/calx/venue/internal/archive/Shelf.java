@@ -3,7 +3,6 @@ package org.calx.venue.internal.archive;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -13,13 +12,7 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.calx.api.internal.env.Environment;
-import org.calx.api.internal.env.Waits;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.support.internal.s3.S3Client;
@@ -103,7 +96,8 @@ interface Shelf extends AutoCloseable {
             SortedMap<String, Long> sizes = new TreeMap<>();
             // These are short, and are listed between two points.
             boolean isShort = Chain.BASES.equals(folder) || Lineage.ENTRIES.equals(folder);
-            List<S3Client.Entry> entries = isShort ? promptly(() -> session.list(folder)) : session.list(folder);
+            List<S3Client.Entry> entries =
+                    isShort ? S3Folder.within(SMALL_TIMEOUT_S, () -> session.list(folder)) : session.list(folder);
             entries.forEach(entry -> sizes.put(entry.key().substring(folder.length()), entry.bytes()));
             return sizes;
         }
@@ -115,7 +109,7 @@ interface Shelf extends AutoCloseable {
                 return;
             }
             byte[] bytes = Files.readAllBytes(content);
-            promptly(() -> {
+            S3Folder.within(SMALL_TIMEOUT_S, () -> {
                 session.put(name, bytes);
                 return null;
             });
@@ -123,26 +117,8 @@ interface Shelf extends AutoCloseable {
 
         @Override
         public boolean has(String name) throws IOException {
-            return promptly(() -> session.list(name)).stream()
+            return S3Folder.within(SMALL_TIMEOUT_S, () -> session.list(name)).stream()
                     .anyMatch(entry -> entry.key().equals(name));
-        }
-
-        private static <T> T promptly(Callable<T> request) throws IOException {
-            FutureTask<T> task = new FutureTask<>(request);
-            Environment.start(
-                    Thread.ofPlatform().daemon().name("archive-request").unstarted(task));
-            try {
-                return Waits.get(task, SMALL_TIMEOUT_S, TimeUnit.SECONDS);
-            } catch (ExecutionException e) {
-                throw new IOException(e.getCause().getMessage(), e);
-            } catch (TimeoutException e) {
-                throw new IOException("the bucket has not answered for " + SMALL_TIMEOUT_S + " s", e);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException();
-            } finally {
-                task.cancel(true);
-            }
         }
 
         @Override

@@ -3,12 +3,6 @@ package org.calx.venue.internal.move;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import org.calx.api.internal.env.Environment;
-import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.internal.s3.PlaceMark;
@@ -36,20 +30,16 @@ public final class BucketOwner {
         if (bucket.isEmpty() || LiveMark.isCopy(folder)) {
             return;
         }
-        FutureTask<Void> request = new FutureTask<>(() -> {
-            claim(folder, bucket.get());
-            return null;
-        });
-        Environment.start(Thread.ofPlatform().daemon().name("bucket-owner").unstarted(request));
         try {
-            Waits.get(request, TIMEOUT_S, TimeUnit.SECONDS);
-        } catch (ExecutionException | TimeoutException e) {
+            S3Folder.within(TIMEOUT_S, () -> {
+                claim(folder, bucket.get());
+                return null;
+            });
+        } catch (IOException e) {
             // Trading must start while the bucket fails. The compute market reports that, and the next start claims it.
             if (e.getCause() instanceof UserError conflict) {
                 throw conflict;
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
     }
 

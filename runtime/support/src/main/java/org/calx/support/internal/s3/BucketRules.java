@@ -2,16 +2,11 @@ package org.calx.support.internal.s3;
 
 import static org.calx.support.internal.s3.S3Requests.element;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import org.calx.api.internal.env.Environment;
-import org.calx.api.internal.env.Waits;
 
 /** Judges by a bucket's versioning and lifecycle whether it deletes what the venue deletes, and nothing else. */
 public final class BucketRules {
@@ -33,26 +28,18 @@ public final class BucketRules {
 
     /** Asks a folder's bucket, and returns what is wrong or unknown, a line each. It waits a few seconds at most. */
     public static List<String> warnings(S3Folder folder) {
-        FutureTask<List<String>> query = new FutureTask<>(() -> {
-            try (S3Folder.Session session = folder.open()) {
-                return judge(
-                        folder.address(""), session.bucketSetting("versioning"), session.bucketSetting("lifecycle"));
-            }
-        });
-        Environment.start(Thread.ofPlatform().daemon().name("bucket-rules").unstarted(query));
-        String unknown = "it is unknown whether " + folder.address("") + " really deletes: ";
         try {
-            return Waits.get(query, TIMEOUT_S, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            return List.of(unknown + "its versioning and lifecycle cannot be read: "
-                    + e.getCause().getMessage());
-        } catch (TimeoutException _) {
-            return List.of(unknown + "it does not answer");
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return List.of(unknown + "the query was interrupted");
-        } finally {
-            query.cancel(true);
+            return S3Folder.within(TIMEOUT_S, () -> {
+                try (S3Folder.Session session = folder.open()) {
+                    return judge(
+                            folder.address(""),
+                            session.bucketSetting("versioning"),
+                            session.bucketSetting("lifecycle"));
+                }
+            });
+        } catch (IOException e) {
+            return List.of("it is unknown whether " + folder.address("")
+                    + " really deletes: its versioning and lifecycle cannot be read: " + e.getMessage());
         }
     }
 

@@ -14,8 +14,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.config.ConfigFile;
 
 /** An address such as {@code s3://bucket/folder} with its server and keys, as a section of a configuration file names them. */
@@ -134,6 +141,24 @@ public final class S3Folder {
             variables.remove("AWS_SESSION_TOKEN");
         }
         return new Session(new S3Client(S3Access.of(variables), TRIES, S3Client.Gate.OPEN, System.getenv(), role));
+    }
+
+    /** Runs requests with a time limit. Their own failure is the cause of the exception. */
+    public static <T> T within(long timeoutS, Callable<T> request) throws IOException {
+        FutureTask<T> task = new FutureTask<>(request);
+        Environment.start(Thread.ofPlatform().daemon().name("bucket-request").unstarted(task));
+        try {
+            return Waits.get(task, timeoutS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(e.getCause().getMessage(), e.getCause());
+        } catch (TimeoutException e) {
+            throw new IOException("the bucket has not answered for " + timeoutS + " s", e);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } finally {
+            task.cancel(true);
+        }
     }
 
     private String key(String key) {
