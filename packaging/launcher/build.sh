@@ -141,7 +141,10 @@ write_caches() (
     say "training the Java runtime to start sooner: $kind"
     rm -f "$cache"
     # Java compiles at its start what the training has compiled, and at the same level. Code of level 1 would never be optimised.
-    "$1/bin/java" $java_options -XX:+UseSerialGC -XX:TieredStopAtLevel=2 -XX:AOTMode=record "-XX:AOTConfiguration=$cache.classes" \
+    jit=-XX:TieredStopAtLevel=2
+    # A venue's cache keeps the profile of each method that was queued for optimising, so a long queue must not hold one back.
+    [ "$kind" != venue ] || jit="$long_run_jit -XX:Tier4LoadFeedback=10000 -XX:Tier3DelayOn=10000"
+    "$1/bin/java" $java_options -XX:+UseSerialGC $jit -XX:AOTMode=record "-XX:AOTConfiguration=$cache.classes" \
       -Dcalx.training=$kind -jar "$2" >"$state/training.log" 2>&1 \
       && "$1/bin/java" $java_options -Xmx2g -XX:+UseG1GC -XX:TieredStopAtLevel=1 -XX:AOTMode=create \
         "-XX:AOTConfiguration=$cache.classes" "-XX:AOTCache=$cache.part" -jar "$2" >>"$state/training.log" 2>&1 \

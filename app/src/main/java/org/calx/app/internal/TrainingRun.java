@@ -10,11 +10,15 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.calx.app.ExitCode;
 import org.calx.app.InProcess;
@@ -29,10 +33,11 @@ public final class TrainingRun {
     /** The system property that makes {@code calx} do this instead of a command: {@code venue}, {@code compute} or {@code command}. */
     public static final String PROPERTY = "calx.training";
 
-    private static final int ROUNDS = 50;
+    private static final int HTTP_ROUNDS = 50;
+    private static final int TRADERS = 6;
 
-    /** Java compiles a method after 200 calls, and a server compiles at its start what was compiled here. */
-    private static final int SOCKET_ORDERS_PER_ROUND = 16;
+    /** Java optimises a method after some 5,000 calls. Only then does the cache keep its profile, so that a server need not take one. */
+    private static final int SOCKET_ROUNDS = 800;
 
     private static final long TIMEOUT_MINUTES = 5;
 
@@ -79,8 +84,13 @@ public final class TrainingRun {
     }
 
     private void runVenue() throws IOException {
+        CompilerPriority.lower();
         WarmUp.start().join();
         calx("init", venue, "--hours", "always", "--http", "0");
+        Files.writeString(
+                Path.of(venue, "venue.conf"),
+                "services.gateway.orders-per-second = 10000\n",
+                StandardOpenOption.APPEND);
         CompletableFuture<String> url = new CompletableFuture<>();
         InProcess up = InProcess.start("up", firstLine(url), System.err, () -> Main.execute("up", venue));
         up.exit().thenRun(() -> url.completeExceptionally(new IllegalStateException("calx up has ended")));
@@ -98,15 +108,22 @@ public final class TrainingRun {
 
     private void trade(String api) throws IOException {
         calx("operate", "fixing", "--dir", venue, "--product", "H100", "--price", "2.50");
-        // One account's orders would cancel each other, and leave out all that follows a trade.
-        JsonNode buyer = openAccount("buyer");
-        JsonNode seller = openAccount("seller");
-        try (TrainingSocket buys = signIn(api, buyer);
-                TrainingSocket sells = signIn(api, seller)) {
-            for (int round = 0; round < ROUNDS; round++) {
-                sendOrders(api, "private/buy", buyer, buys);
-                sendOrders(api, "private/sell", seller, sells);
+        List<JsonNode> keys = IntStream.range(0, TRADERS)
+                .mapToObj(trader -> openAccount("trader-" + trader))
+                .toList();
+        String symbol = "";
+        for (int round = 0; round < HTTP_ROUNDS; round++) {
+            orderOverHttp(api, "private/buy", keys.getFirst());
+            symbol = orderOverHttp(api, "private/sell", keys.getLast());
+        }
+        List<TrainingSocket> sockets = new ArrayList<>();
+        try {
+            for (JsonNode key : keys) {
+                sockets.add(signIn(api, key));
             }
+            TrainingOrders.trade(sockets, symbol, SOCKET_ROUNDS);
+        } finally {
+            CloseHelper.quietCloseAll(sockets);
         }
     }
 
@@ -125,14 +142,15 @@ public final class TrainingRun {
                 key.path("client_secret").asString());
     }
 
-    private static void sendOrders(String api, String method, JsonNode key, TrainingSocket socket) throws IOException {
+    /** Returns the name of the ordered future. */
+    private static String orderOverHttp(String api, String method, JsonNode key) throws IOException {
         String credentials = key.path("client_id").asString() + ":"
                 + key.path("client_secret").asString();
         String symbol = get(api + "public/get_instruments?currency=H100&kind=future", credentials)
                 .at("/result/1/instrument_name")
                 .asString("");
         get(api + method + "?amount=1&price=2.50&instrument_name=" + symbol, credentials);
-        socket.order(method, symbol, SOCKET_ORDERS_PER_ROUND);
+        return symbol;
     }
 
     private JsonNode operate(String... arguments) {

@@ -25,6 +25,7 @@ final class TrainingSocket implements AutoCloseable {
     private final Socket socket = new Socket(Proxy.NO_PROXY);
     private final DataInputStream in;
     private int id;
+    private int answeredId;
 
     TrainingSocket(int port, String keyId, String secret) throws IOException {
         socket.connect(new InetSocketAddress("127.0.0.1", port));
@@ -40,26 +41,24 @@ final class TrainingSocket implements AutoCloseable {
                 "public/auth",
                 "\"grant_type\":\"client_credentials\",\"client_id\":\"%s\",\"client_secret\":\"%s\""
                         .formatted(keyId, secret));
-        read();
+        awaitAnswers();
     }
 
     /**
-     * Sends orders for one lot at 2.50, and waits for their answers.
+     * Waits for the answers to all requests.
      *
-     * @return how many were filled at once
+     * @return how many orders were filled at once
      */
-    int order(String method, String symbol, int count) throws IOException {
-        for (int order = 0; order < count; order++) {
-            send(method, "\"instrument_name\":\"" + symbol + "\",\"amount\":1,\"price\":2.5");
-        }
+    int awaitAnswers() throws IOException {
         int filled = 0;
-        for (int order = 0; order < count; order++) {
+        for (; answeredId < id; answeredId++) {
             filled += read().contains("\"filled\"") ? 1 : 0;
         }
         return filled;
     }
 
-    private void send(String method, String params) throws IOException {
+    /** Sends a request whose parameters are the members of a JSON object. */
+    void send(String method, String params) throws IOException {
         id++;
         String request =
                 "{\"jsonrpc\":\"2.0\",\"id\":" + id + ",\"method\":\"" + method + "\",\"params\":{" + params + "}}";

@@ -39,10 +39,10 @@ public final class WarmUp {
     private static final System.Logger LOG = System.getLogger(WarmUp.class.getName());
 
     /** Java compiles a method after 200 calls. */
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = 120;
 
     private static final int CALLS_UNTIL_OPTIMISED = 100_000;
-    private static final int ORDERS_PER_TURN = 8;
+
     private static final int OPERATOR = 1;
     private static final int GATEWAY = 2;
     private static final List<String> TRADERS = List.of("buyer", "seller");
@@ -116,14 +116,7 @@ public final class WarmUp {
     private static int trade(int port, String secret) throws IOException {
         try (TrainingSocket first = new TrainingSocket(port, TRADERS.getFirst(), secret);
                 TrainingSocket second = new TrainingSocket(port, TRADERS.getLast(), secret)) {
-            int trades = 0;
-            for (int round = 0; round < ROUNDS; round++) {
-                // The sides change, so that positions are both opened and closed.
-                boolean buys = round % 2 == 0;
-                first.order(buys ? "private/buy" : "private/sell", SYMBOL, ORDERS_PER_TURN);
-                trades += second.order(buys ? "private/sell" : "private/buy", SYMBOL, ORDERS_PER_TURN);
-            }
-            return trades;
+            return TrainingOrders.trade(List.of(first, second), SYMBOL, ROUNDS);
         }
     }
 

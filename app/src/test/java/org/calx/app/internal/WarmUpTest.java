@@ -8,6 +8,6 @@ class WarmUpTest {
     /** A rejected order would leave most of the path cold, and nobody would notice. */
     @Test
     void everyPracticeOrderTrades() {
-        assertThat(WarmUp.start().join()).isEqualTo(60 * 8);
+        assertThat(WarmUp.start().join()).isEqualTo(120 * 3);
     }
 }

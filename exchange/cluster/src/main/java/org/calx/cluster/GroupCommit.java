@@ -8,25 +8,23 @@ import org.calx.api.client.internal.Wakeups;
 
 /**
  * What the consensus thread of a hosted node does between its duty cycles. It wakes the archive only for new commands, and the exchange only
- * for committed ones. While the log is busy, commands wake nobody, and those of a millisecond share one sync. Aeron alone decides what is
+ * for committed ones. While the log is busy, commands wake nobody, and those of an interval share one sync. Aeron alone decides what is
  * committed, so this changes only when threads run.
  */
 final class GroupCommit implements IdleStrategy {
-    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(1);
-    private static final long RATE_WINDOW_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** A client that waits for each answer still reaches the default limit of 200 orders a second. */
+    private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(4);
 
-    /** About 2,000 orders a second. */
-    private static final long BUSY_BYTES_PER_WINDOW = 10_000;
+    /** The log is busy after a write of so many. One order can be two commands, and a lone client gains nothing by a wait. */
+    private static final int BUSY_COMMANDS = 3;
 
     private final Wakeups wakeups;
     private final IdleStrategy sleeping;
     private final LongSupplier commitPosition;
     private long committedBytes;
-    private long windowStartNs = System.nanoTime();
-    private long windowStartBytes;
+
     private long nextWriteNs = System.nanoTime();
-    private boolean isBusy;
-    private boolean hasUnwritten;
+    private int unwrittenCommands;
 
     /**
      * Wraps the thread's usual strategy.
@@ -47,15 +45,15 @@ final class GroupCommit implements IdleStrategy {
             return;
         }
         long nowNs = System.nanoTime();
-        boolean hasCommitted = takeCommit(nowNs);
+        boolean hasCommitted = takeCommit();
         if (hasCommitted) {
             wakeups.wake(Wakeups.Role.EXCHANGE);
         }
         // Aeron counts a commit as one piece of work.
-        hasUnwritten |= workCount > (hasCommitted ? 1 : 0);
-        if (hasUnwritten && nowNs - nextWriteNs >= 0) {
-            hasUnwritten = false;
-            nextWriteNs = isBusy ? nowNs + INTERVAL_NS : nowNs;
+        unwrittenCommands += Math.max(0, workCount - (hasCommitted ? 1 : 0));
+        if (unwrittenCommands > 0 && nowNs - nextWriteNs >= 0) {
+            nextWriteNs = unwrittenCommands >= BUSY_COMMANDS ? nowNs + INTERVAL_NS : nowNs;
+            unwrittenCommands = 0;
             wakeups.wake(Wakeups.Role.MEDIA);
         }
         long waitNs = nextWriteNs - nowNs;
@@ -68,19 +66,10 @@ final class GroupCommit implements IdleStrategy {
     }
 
     /** Whether more is committed than at the last call. */
-    private boolean takeCommit(long nowNs) {
-        long position = commitPosition.getAsLong();
-        if (position == committedBytes) {
-            return false;
-        }
-        committedBytes = position;
-        long elapsedNs = nowNs - windowStartNs;
-        if (elapsedNs >= RATE_WINDOW_NS) {
-            isBusy = (position - windowStartBytes) / (elapsedNs / RATE_WINDOW_NS) >= BUSY_BYTES_PER_WINDOW;
-            windowStartNs = nowNs;
-            windowStartBytes = position;
-        }
-        return true;
+    private boolean takeCommit() {
+        long beforeBytes = committedBytes;
+        committedBytes = commitPosition.getAsLong();
+        return committedBytes != beforeBytes;
     }
 
     @Override

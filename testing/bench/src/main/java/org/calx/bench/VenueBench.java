@@ -30,12 +30,15 @@ final class VenueBench implements Callable<Integer> {
         COMMANDS,
         /** CPU, memory and disk without customers. */
         IDLE,
-        /** CPU, garbage and latency at a fixed rate. */
-        STEADY,
-        /** The same orders to a server that only appends, syncs and answers. */
-        PEER,
         /** A restart, and 2,000 orders a second right after it. */
         COLD,
+        /** CPU, garbage and latency at a fixed rate. */
+        STEADY,
+        /** CPU, garbage and latency at a quarter of that rate, where few orders share a sync. */
+        LIGHT,
+        /** The same orders to a server that only appends, syncs and answers. */
+        PEER,
+
         /** The highest rate over WebSockets. */
         JSON,
         /** The highest rate at the binary port. */
@@ -64,7 +67,7 @@ final class VenueBench implements Callable<Integer> {
     @Option(names = "--warmup", paramLabel = "SECONDS", description = "Orders before STEADY or MIX is measured.")
     int warmupSeconds = 100;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Length of STEADY, PEER, COLD and MIX.")
+    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Length of COLD, STEADY, LIGHT, PEER and MIX.")
     int seconds = 60;
 
     @Option(names = "--hold", paramLabel = "SECONDS", description = "How long JSON and BINARY must hold a rate.")
@@ -134,6 +137,7 @@ final class VenueBench implements Callable<Integer> {
             case COMMANDS -> measured.commands();
             case IDLE -> measured.idle(Duration.ofSeconds(quietSeconds));
             case STEADY -> measured.steady(rate, Duration.ofSeconds(warmupSeconds), length);
+            case LIGHT -> measured.light(rate, length);
             case PEER -> measured.peer(rate, length);
             case MIX -> measured.mix(rate, Duration.ofSeconds(warmupSeconds), length);
             case COLD -> {

@@ -26,6 +26,7 @@ final class VenuePhases {
 
     private static final int COMMAND_RUNS = 7;
     private static final int COLD_ORDERS_PER_SECOND = 2_000;
+    private static final int LIGHT_DIVISOR = 4;
     private static final Duration SETTLE = Duration.ofSeconds(15);
     private static final Duration RAMP = Duration.ofSeconds(15);
     private static final int[] RAMP_DIVISORS = {6, 3, 2};
@@ -92,6 +93,13 @@ final class VenuePhases {
 
     void steady(int perSecond, Duration warmUp, Duration length) throws IOException, InterruptedException {
         measure(this::offer, perSecond, warmUp, length, result);
+    }
+
+    void light(int fullPerSecond, Duration length) throws IOException, InterruptedException {
+        JsonLine figures = new JsonLine();
+        awaitServices();
+        measure(this::offer, fullPerSecond / LIGHT_DIVISOR, Duration.ZERO, length, figures);
+        result.put("light", figures);
     }
 
     void mix(int perSecond, Duration warmUp, Duration length) throws IOException, InterruptedException {

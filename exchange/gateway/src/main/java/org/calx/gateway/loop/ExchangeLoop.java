@@ -205,7 +205,9 @@ public final class ExchangeLoop implements AutoCloseable {
                 pauses.onUnanswered(client.unanswered(), nowNs);
                 taskNs = requests > 0 || roundNs - awakeUntilNs < 0 ? roundNs : taskNs;
                 workNs = work > 0 || taskNs == roundNs ? roundNs : workNs;
-                sleepNs = work + requests > 0 || !tasks.isEmpty()
+                // A loop that events wake need not look for the results of its requests.
+                boolean pollsForResults = requests > 0 && (Environment.isSimulated() || !Wakeups.wakesThisThread());
+                sleepNs = work > 0 || pollsForResults || !tasks.isEmpty() || !notes.isEmpty()
                         ? 0
                         : sockets.limitSleepNs(idleNs(roundNs - workNs, roundNs - taskNs));
                 sockets.readiness().await(sleepNs);

@@ -49,9 +49,7 @@ public final class MarketMix implements AutoCloseable {
         }
         takeReceived();
         return Traders.time(
-                new OrderStream(wires, number -> request(number, number / wires.size()), perSecond, 1),
-                perSecond,
-                length);
+                new OrderStream(wires, number -> request(number, number / wires.size()), perSecond), perSecond, length);
     }
 
     private byte[] request(int number, int round) {

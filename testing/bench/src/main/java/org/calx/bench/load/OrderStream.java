@@ -1,6 +1,5 @@
 package org.calx.bench.load;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +23,6 @@ final class OrderStream implements PacedOrders {
     private final List<Wire> wires;
     private final IntFunction<byte[]> frameOfOrder;
     private final long intervalNs;
-    private final int batchOrders;
 
     /** By order: 0 until it is answered, and negative for an error. */
     private final AtomicLongArray latenciesNs;
@@ -42,29 +40,24 @@ final class OrderStream implements PacedOrders {
 
     /** Signs the traders in, and begins. */
     OrderStream(int port, int perSecond) throws IOException {
-        this(signIn(port), order(LargeVenue.TRADED_SYMBOL), perSecond, 1);
+        this(signIn(port), order(LargeVenue.TRADED_SYMBOL), perSecond);
     }
 
     /**
      * Begins on connections that are signed in, and closes them at its end.
      *
      * @param params from {@link #order}
-     * @param batchOrders how many orders a trader sends in one write
      */
-    OrderStream(List<Wire> wires, String params, int perSecond, int batchOrders) {
+    OrderStream(List<Wire> wires, String params, int perSecond) {
         this(
                 wires,
                 order -> Wire.frame(
-                        order,
-                        PacedOrders.buys(order / batchOrders, wires.size()) ? "private/buy" : "private/sell",
-                        params),
-                perSecond,
-                batchOrders);
+                        order, PacedOrders.buys(order, wires.size()) ? "private/buy" : "private/sell", params),
+                perSecond);
     }
 
     /** The same with any requests, each of which has its number as its id. */
-    OrderStream(List<Wire> wires, IntFunction<byte[]> frameOfOrder, int perSecond, int batchOrders) {
-        this.batchOrders = batchOrders;
+    OrderStream(List<Wire> wires, IntFunction<byte[]> frameOfOrder, int perSecond) {
         this.wires = wires;
         this.frameOfOrder = frameOfOrder;
         intervalNs = TimeUnit.SECONDS.toNanos(1) / perSecond;
@@ -132,14 +125,10 @@ final class OrderStream implements PacedOrders {
 
     private void send() {
         try {
-            ByteArrayOutputStream frames = new ByteArrayOutputStream();
-            for (int batch = 0; (batch + 1) * batchOrders <= end; batch++) {
-                frames.reset();
-                for (int order = batch * batchOrders; order < (batch + 1) * batchOrders; order++) {
-                    frames.writeBytes(frameOfOrder.apply(order));
-                }
-                PacedOrders.parkUntil(startNs + ((batch + 1L) * batchOrders - 1) * intervalNs);
-                wires.get(batch % wires.size()).send(frames.toByteArray());
+            for (int order = 0; order < end; order++) {
+                byte[] frame = frameOfOrder.apply(order);
+                PacedOrders.parkUntil(startNs + order * intervalNs);
+                wires.get(order % wires.size()).send(frame);
             }
         } catch (IOException e) {
             fail(e);

@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ArrayNode;
 
 /** Funded customers of a venue, each with an account and a key. There are as many as a rate needs within the default rate limit. */
 public final class Traders {
-    private static final int MIN_TRADERS = 12;
+    private static final int MIN_TRADERS = 24;
     private static final int MAX_ORDERS_PER_TRADER_SECOND = 180;
     private static final int MAX_WRITES_PER_SECOND = 2_000;
     private static final long CAPITAL_USD = 100_000_000;
@@ -93,14 +93,13 @@ public final class Traders {
         return keys.get(0).path("account").asInt();
     }
 
-    /** Begins orders over WebSockets. */
+    /** Begins orders over WebSockets, one in each write. */
     public PacedOrders json(int perSecond) throws IOException, InterruptedException {
         return json(venue.port(), perSecond);
     }
 
     private OrderStream json(int port, int perSecond) throws IOException, InterruptedException {
-        return new OrderStream(
-                signIn(port, countFor(perSecond)), order(), perSecond, Math.ceilDiv(perSecond, MAX_WRITES_PER_SECOND));
+        return new OrderStream(signIn(port, countFor(perSecond)), order(), perSecond);
     }
 
     /** A connection for each of so many traders. */
