@@ -219,7 +219,7 @@ build_ui() {
   mv "$state/ui.begun" "$state/ui.stamp"
 }
 
-manual_sources='docs ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md manual/package-lock.json manual/collect.mjs manual/vitepress'
+manual_sources='docs ARCHITECTURE.md CHANGELOG.md CONTRIBUTING.md SECURITY.md manual/package-lock.json manual/collect.mjs manual/reject-advice.tsv manual/vitepress'
 generators=testing/acceptance/src/test/java/org/calx/acceptance
 
 # Writes the generated pages to manual/target/reference. The generator runs from its sources, so it needs no Maven.

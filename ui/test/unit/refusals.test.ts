@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { refusals } from '../../src/i18n/en.refusals';
 
-const documented = [...readFileSync('../docs/reference/rejects.md', 'utf8').matchAll(/^\| `([A-Z_]+)` \|/gm)].map(
+const documented = [...readFileSync('../manual/reject-advice.tsv', 'utf8').matchAll(/^([A-Z_]+)\t/gm)].map(
   ([, reason]) => reason!,
 );
 

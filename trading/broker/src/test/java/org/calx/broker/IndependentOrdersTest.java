@@ -77,7 +77,7 @@ class IndependentOrdersTest {
                 }
             }
         }
-        // Only the pegs, the orders for the close, shortest-queue and participation need somebody else to trade.
+        // Only the pegs, the orders for the close, shortest-queue and participation need trades by a third party.
         assertThat(filledAlone).isEqualTo(types.size() - 6);
     }
 

@@ -2,46 +2,15 @@ package org.calx.gateway.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.calx.model.RejectReason;
 import org.junit.jupiter.api.Test;
 
-/** The page that describes the API says what the code does. */
+/** The numbers and names on the API's page of errors are unambiguous. */
 class ApiPageTest {
-    private static final Path PAGE = Path.of("..", "..", "docs", "reference", "rejects.md");
-
-    @Test
-    void thePageListsEveryErrorOfTheEdge() throws IOException {
-        List<String> expected = new ArrayList<>();
-        for (ErrorCode error : ErrorCode.values()) {
-            expected.add("| %d | `%s` | %s |".formatted(error.code(), error.symbol(), error.meaning()));
-        }
-        assertThat(Files.readAllLines(PAGE)).containsSubsequence(expected);
-    }
-
-    @Test
-    void thePageListsEveryRefusal() throws IOException {
-        List<String> rows = Files.readAllLines(PAGE);
-        for (RejectReason reason : RejectReason.values()) {
-            if (reason != RejectReason.NONE) {
-                RejectCode reject = RejectCode.of(reason);
-                assertThat(rows)
-                        .filteredOn(row -> row.startsWith("| `" + reason.name() + "` |"))
-                        .singleElement()
-                        .asString()
-                        .endsWith("| `%s` (%d) |".formatted(reject.symbol(), reject.code()));
-            }
-        }
-    }
-
     /** Deribit has one error for all funds that are missing; {@code data.reason} tells ours apart. */
     @Test
     void everyRefusalButThoseForFundsHasItsOwnNumberAndName() {

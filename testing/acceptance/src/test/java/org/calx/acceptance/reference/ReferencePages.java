@@ -56,6 +56,7 @@ public final class ReferencePages {
             pages.put(
                     folder.resolve("messages.md"),
                     new CataloguePage(checkout.resolve("common/catalogue/calx.xml")).render());
+            pages.put(folder.resolve("rejects.md"), RejectsPage.render(checkout));
             servicePages().forEach((name, text) -> pages.put(folder.resolve("services", name), text));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -6,16 +6,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.calx.model.RejectPrecedence;
 import org.calx.model.RejectReason;
 import org.calx.testkit.process.Launcher;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** The stored lists of commands and reject reasons are current, and their sources use standard terms. {@code -Dgolden.regenerate=true} rewrites them. */
+/** The stored lists of commands are current, and the reference uses standard terms. {@code -Dgolden.regenerate=true} rewrites the lists. */
 class ReferenceTest {
     private static final Path PAGES = Launcher.root().resolve("docs/reference");
     private static final Path CATALOGUE = Launcher.root().resolve("common/catalogue/calx.xml");
@@ -32,8 +35,21 @@ class ReferenceTest {
     }
 
     @Test
-    void rejectsPageIsCurrent() throws IOException {
-        assertCurrent("rejects.md", RejectsPage.refresh(Files.readString(PAGES.resolve("rejects.md"))));
+    void everyRejectReasonHasARankAndAdvice() throws IOException {
+        Set<RejectReason> reasons = EnumSet.complementOf(EnumSet.of(RejectReason.NONE));
+        assertThat(RejectPrecedence.order()).containsExactlyInAnyOrderElementsOf(reasons);
+        assertThat(RejectsPage.advice(Launcher.root()))
+                .as("manual/reject-advice.tsv")
+                .containsOnlyKeys(reasons)
+                .allSatisfy((reason, advice) -> assertThat(advice).isNotBlank());
+    }
+
+    @Test
+    void rejectsPageHasTheErrorsOfTheExchangeAndTheGateway() throws IOException {
+        assertThat(RejectsPage.render(Launcher.root()).lines())
+                .contains(
+                        "| `QUANTITY_NOT_POSITIVE` | The quantity must be at least one lot. | Send at least one lot. | `qty_too_low` (10002) |",
+                        "| -32601 | `method_not_found` | There is no such method. |");
     }
 
     @Test
