@@ -60,24 +60,22 @@ public final class AuditLog {
         }
     }
 
-    private final MerkleTree tree;
     private final SegmentWriter writer;
 
     /** Goes on after the last stored entry. */
     public AuditLog(Transaction transaction) {
-        tree = new MerkleTree(hashes(transaction), size(transaction));
-        writer = new SegmentWriter(tree);
+        writer = new SegmentWriter(new MerkleTree(hashes(transaction), size(transaction)));
     }
 
     /** The number of entries appended, committed or not. */
     public long size() {
-        return tree.size();
+        return writer.size();
     }
 
     /** Whether the store has exactly the entries of this instance, which it has not after a rollback or another's append. */
     public boolean isCurrent(Transaction transaction) {
         long size = Segments.endLeaf(transaction);
-        return tree.size() == (size == 0 ? RowEntries.count(transaction) : size);
+        return writer.size() == (size == 0 ? RowEntries.count(transaction) : size);
     }
 
     /** The number of stored entries. */
@@ -89,13 +87,13 @@ public final class AuditLog {
     /** Appends an event. @param sequence its number in the stream, or 0 for one of supervision's own @return its leaf */
     public long append(Transaction transaction, long sequence, long timeNs, Record event) {
         writer.append(transaction, sequence, timeNs, event);
-        return tree.size() - 1;
+        return writer.size() - 1;
     }
 
     /** The checkpoint over all entries, which is signed now unless there is one. */
     public Checkpoint checkpoint(Transaction transaction, NoteKey key) {
-        return latest(transaction).filter(last -> last.size() == tree.size()).orElseGet(() -> {
-            Checkpoint signed = Checkpoint.sign(key, tree.size(), tree.root());
+        return latest(transaction).filter(last -> last.size() == writer.size()).orElseGet(() -> {
+            Checkpoint signed = Checkpoint.sign(key, writer.size(), writer.root(transaction));
             transaction.update("INSERT INTO audit_checkpoint VALUES (?, ?)", signed.size(), signed.toString());
             return signed;
         });

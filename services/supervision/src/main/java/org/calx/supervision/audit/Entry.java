@@ -2,6 +2,7 @@ package org.calx.supervision.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -40,18 +41,9 @@ public final class Entry {
     /** The leaf's hash, which withholding fields does not change. */
     public byte[] leafHash() {
         byte[] bytes = bytes();
-        // A field takes more than 20 bytes, and its commitment 32.
-        byte[] leaf = new byte[1 + bytes.length / (Integer.BYTES + SALT_BYTES) * Sha256.BYTES];
-        int[] length = {1};
-        forEach(bytes, (at, size, open) -> {
-            if (open) {
-                Sha256.into(leaf, length[0], bytes, at, size);
-            } else {
-                System.arraycopy(bytes, at, leaf, length[0], size);
-            }
-            length[0] += Sha256.BYTES;
-        });
-        return Sha256.ofPart(leaf, 0, length[0]);
+        ByteArrayOutputStream commitments = new ByteArrayOutputStream(bytes.length);
+        forEach(bytes, (at, size, open) -> commitments.writeBytes(commitment(bytes, at, size, open)));
+        return Sha256.leaf(commitments.toByteArray());
     }
 
     /** The fields that are not withheld, in order. */
@@ -92,7 +84,8 @@ public final class Entry {
     }
 
     private static byte[] commitment(byte[] bytes, int at, int size, boolean open) {
-        return open ? Sha256.ofPart(bytes, at, size) : Arrays.copyOfRange(bytes, at, at + size);
+        byte[] field = Arrays.copyOfRange(bytes, at, at + size);
+        return open ? Sha256.of(field) : field;
     }
 
     private static String[] pair(byte[] bytes, int at, int size) {

@@ -10,7 +10,6 @@ import org.agrona.ExpandableArrayBuffer;
 public final class EntryWriter implements EventFields.Sink {
     private final Salts salts = new Salts();
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
-    private final byte[] salt = new byte[Entry.SALT_BYTES];
     private int length;
 
     @Override
@@ -37,8 +36,7 @@ public final class EntryWriter implements EventFields.Sink {
     /** @return the offset of the value */
     private int begin(String name) {
         int at = length + Integer.BYTES;
-        salts.next(salt, 1);
-        buffer.putBytes(at, salt);
+        buffer.putBytes(at, salts.next(1), 0, Entry.SALT_BYTES);
         at += Entry.SALT_BYTES;
         at += buffer.putStringWithoutLengthAscii(at, name);
         buffer.putByte(at, (byte) '=');

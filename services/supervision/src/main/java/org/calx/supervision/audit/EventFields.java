@@ -1,11 +1,8 @@
 package org.calx.supervision.audit;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -14,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.UnsafeApi;
 
 /** Turns an event into the fields of an entry and back. The fields of a nested record have dotted names. */
 public final class EventFields {
@@ -45,37 +43,29 @@ public final class EventFields {
         void text(String name, String value);
     }
 
-    /** Reads one component of a record; a whole number is read without boxing. */
-    private record Getter(String name, Class<?> type, boolean isNumber, MethodHandle handle) {
+    /** Reads one component of a record, mostly at its field's offset: a reflective call costs as much as the field's hash. */
+    private record Getter(String name, Class<?> type, Field field, long offset) {
         static Getter of(RecordComponent component) {
-            Class<?> type = component.getType();
-            boolean isNumber = type == long.class || type == int.class;
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
             try {
-                MethodType shape = MethodType.methodType(isNumber ? long.class : Object.class, Record.class);
-                return new Getter(
-                        component.getName(),
-                        type,
-                        isNumber,
-                        MethodHandles.lookup().unreflect(accessor).asType(shape));
-            } catch (IllegalAccessException e) {
+                Field field = component.getDeclaringRecord().getDeclaredField(component.getName());
+                field.setAccessible(true);
+                return new Getter(field.getName(), field.getType(), field, UnsafeApi.objectFieldOffset(field));
+            } catch (NoSuchFieldException e) {
                 throw new IllegalStateException(e);
             }
         }
 
         long number(Record event) {
-            try {
-                return (long) handle.invokeExact(event);
-            } catch (Throwable e) {
-                throw new IllegalStateException(e);
-            }
+            return type == long.class ? UnsafeApi.getLong(event, offset) : UnsafeApi.getInt(event, offset);
         }
 
         Object value(Record event) {
+            if (type == boolean.class) {
+                return UnsafeApi.getBoolean(event, offset);
+            }
             try {
-                return handle.invokeExact(event);
-            } catch (Throwable e) {
+                return type.isPrimitive() ? field.get(event) : UnsafeApi.getReference(event, offset);
+            } catch (IllegalAccessException e) {
                 throw new IllegalStateException(e);
             }
         }
@@ -118,7 +108,7 @@ public final class EventFields {
         for (int i = 0; i < getters.size(); i++) {
             Getter getter = getters.get(i);
             String name = prefix.isEmpty() ? getter.name : prefix + getter.name;
-            if (getter.isNumber) {
+            if (getter.type == long.class || getter.type == int.class) {
                 sink.number(name, getter.number(event));
                 continue;
             }

@@ -4,10 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.calx.supervision.audit.internal.Sha256Batch;
 
 /** An append-only Merkle tree by RFC 9162. It keeps 64 hashes in memory, and stores those of every fourth level. */
 public final class MerkleTree {
     private static final int STORED_LEVELS = 4;
+    private static final byte INNER_NODE_MARK = 1;
     private static final int RIGHT_CHILD = 1 + Sha256.BYTES;
 
     /** Where the hashes of complete subtrees are kept. Level 0 is the leaves. */
@@ -21,15 +23,12 @@ public final class MerkleTree {
 
     private final byte[][] frontier = new byte[Long.SIZE][Sha256.BYTES];
 
-    /** What an inner node hashes: a 1, its left child and its right one. */
-    private final byte[] node = new byte[RIGHT_CHILD + Sha256.BYTES];
-
     private long size;
 
     /** Goes on with a stored tree of this size. */
     public MerkleTree(Hashes hashes, long size) {
         this.size = size;
-        node[0] = 1;
+
         for (int level = 0; size >> level > 0; level++) {
             if ((size >> level & 1) == 1) {
                 frontier[level] = subtree(hashes, level, (size >> level) - 1).clone();
@@ -44,38 +43,55 @@ public final class MerkleTree {
 
     /** Adds a leaf. */
     public void append(Hashes hashes, byte[] leafHash) {
-        System.arraycopy(leafHash, 0, node, RIGHT_CHILD, Sha256.BYTES);
+        byte[] hash = leafHash;
         int level = 0;
         while ((size >> level & 1) == 1) {
-            joinLeft(frontier[level++], node);
+            hash = Sha256.node(frontier[level++], hash);
             if (level % STORED_LEVELS == 0) {
-                hashes.put(level, size >> level, Arrays.copyOfRange(node, RIGHT_CHILD, node.length));
+                hashes.put(level, size >> level, hash);
             }
         }
-        System.arraycopy(node, RIGHT_CHILD, frontier[level], 0, Sha256.BYTES);
+        System.arraycopy(hash, 0, frontier[level], 0, Sha256.BYTES);
         size++;
     }
 
-    /** Replaces a node's right child by the node's hash. */
-    private static void joinLeft(byte[] left, byte[] node) {
-        System.arraycopy(left, 0, node, 1, Sha256.BYTES);
-        Sha256.into(node, RIGHT_CHILD, node, 0, node.length);
+    /**
+     * Adds leaves, and hashes the new nodes of each level together.
+     *
+     * @param row the leaves' hashes, one after the other; each level overwrites the one below
+     */
+    void appendAll(Hashes hashes, byte[] row, int count, Sha256Batch batch) {
+        long end = size + count;
+        for (int level = 0; size >> level < end >> level; level++) {
+            long first = size >> level;
+            for (long index = first; index < end >> level; index++) {
+                int from = (int) (index - first) * Sha256.BYTES;
+                if (level > 0 && level % STORED_LEVELS == 0) {
+                    hashes.put(level, index, Arrays.copyOfRange(row, from, from + Sha256.BYTES));
+                }
+                if (index % 2 == 0) {
+                    System.arraycopy(row, from, frontier[level], 0, Sha256.BYTES);
+                } else {
+                    int at = batch.add(RIGHT_CHILD + Sha256.BYTES, (int) (index / 2 - first / 2) * Sha256.BYTES);
+                    batch.bytes()[at] = INNER_NODE_MARK;
+                    System.arraycopy(frontier[level], 0, batch.bytes(), at + 1, Sha256.BYTES);
+                    System.arraycopy(row, from, batch.bytes(), at + RIGHT_CHILD, Sha256.BYTES);
+                }
+            }
+            batch.hashInto(row);
+        }
+        size = end;
     }
 
     /** The root over all leaves. */
     public byte[] root() {
-        if (size == 0) {
-            return Sha256.of();
-        }
-        byte[] top = node.clone();
-        int lowest = Long.numberOfTrailingZeros(size);
-        System.arraycopy(frontier[lowest], 0, top, RIGHT_CHILD, Sha256.BYTES);
-        for (int level = lowest + 1; size >> level > 0; level++) {
+        byte[] root = null;
+        for (int level = 0; size >> level > 0; level++) {
             if ((size >> level & 1) == 1) {
-                joinLeft(frontier[level], top);
+                root = root == null ? frontier[level].clone() : Sha256.node(frontier[level], root);
             }
         }
-        return Arrays.copyOfRange(top, RIGHT_CHILD, top.length);
+        return root == null ? Sha256.of() : root;
     }
 
     /** The path from a leaf to the root of the first {@code size} leaves. */

@@ -13,12 +13,12 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.Signature;
 import java.security.interfaces.EdECPrivateKey;
-import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import org.bouncycastle.math.ec.rfc8032.Ed25519;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.file.DurableFiles;
 
@@ -109,20 +109,19 @@ public record NoteKey(String name, byte type, byte[] publicKey, byte[] seed) {
         byte[] time = type == WITNESS
                 ? ByteBuffer.allocate(Long.BYTES).putLong(epochSeconds).array()
                 : new byte[0];
-        try {
-            Signature signer = Signature.getInstance("Ed25519");
-            signer.initSign(KeyFactory.getInstance("Ed25519")
-                    .generatePrivate(new EdECPrivateKeySpec(NamedParameterSpec.ED25519, seed)));
-            signer.update(message(text, epochSeconds));
-            byte[] line = ByteBuffer.allocate(68 + time.length)
-                    .put(id())
-                    .put(time)
-                    .put(signer.sign())
-                    .array();
-            return "— " + name + " " + Base64.getEncoder().encodeToString(line) + "\n";
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
+        if (seed.length != KEY_BYTES) {
+            throw new IllegalStateException("the seed of key " + name + " must have " + KEY_BYTES + " bytes");
         }
+        // The JDK gives the same signature, but takes milliseconds for it.
+        byte[] message = message(text, epochSeconds);
+        byte[] signature = new byte[Ed25519.SIGNATURE_SIZE];
+        Ed25519.sign(seed, 0, message, 0, message.length, signature, 0);
+        byte[] line = ByteBuffer.allocate(Integer.BYTES + time.length + signature.length)
+                .put(id())
+                .put(time)
+                .put(signature)
+                .array();
+        return "— " + name + " " + Base64.getEncoder().encodeToString(line) + "\n";
     }
 
     /** Whether this signature line is this key's valid signature of the text. */

@@ -12,14 +12,13 @@ import org.calx.api.internal.env.Environment;
 final class Salts {
     static final int KEY_BYTES = 16;
 
-    private static final byte[] ZEROS = new byte[4096];
     private static final SecureRandom RANDOM = Environment.secureRandom();
     private static final ThreadLocal<Cipher> READER = ThreadLocal.withInitial(Salts::newCipher);
 
     private final Cipher cipher = newCipher();
     private byte[] key;
-    private final byte[] ready = new byte[ZEROS.length];
-    private int usedBytes;
+    private byte[] zeros = {};
+    private byte[] ready = {};
     private int count;
 
     Salts() {
@@ -32,7 +31,6 @@ final class Salts {
     void start(byte[] next, int first) {
         key = next;
         init(cipher, key, counter(first));
-        usedBytes = ready.length;
         count = first;
     }
 
@@ -45,28 +43,20 @@ final class Salts {
         return count;
     }
 
-    /** Puts the next salts at the start of an array. */
-    void next(byte[] out, int salts) {
+    /** Returns the next salts at the start of an array that the next call overwrites. */
+    byte[] next(int salts) {
         int length = salts * Entry.SALT_BYTES;
-        for (int at = 0; at < length; ) {
-            if (usedBytes == ready.length) {
-                refill();
-            }
-            int part = Math.min(length - at, ready.length - usedBytes);
-            System.arraycopy(ready, usedBytes, out, at, part);
-            usedBytes += part;
-            at += part;
+        if (ready.length < length) {
+            zeros = new byte[length];
+            ready = new byte[length];
         }
-        count += salts;
-    }
-
-    private void refill() {
         try {
-            cipher.update(ZEROS, 0, ZEROS.length, ready);
+            cipher.update(zeros, 0, length, ready);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
         }
-        usedBytes = 0;
+        count += salts;
+        return ready;
     }
 
     /** Derives consecutive salts again. */

@@ -12,7 +12,7 @@ import org.calx.supervision.audit.internal.ByteReader;
 final class SegmentDecoder {
     private final ByteReader in;
     private final List<Shape> shapes = new ArrayList<>();
-    private final Map<String, long[]> lastByName = new HashMap<>();
+    private final Map<String, Shape.Column> columnsByName = new HashMap<>();
     private final List<String> texts = new ArrayList<>();
     private byte[] saltKey = new byte[0];
     private int nextSalt;
@@ -45,7 +45,7 @@ final class SegmentDecoder {
                     saltKey = Arrays.copyOf(saltKey, Salts.KEY_BYTES);
                 }
             } else if (tag == SegmentEncoder.SHAPE_TAG) {
-                shapes.add(Shape.read(in, lastByName));
+                shapes.add(Shape.read(in, columnsByName));
             } else {
                 entries.add(entry(firstLeaf + entries.size(), shapes.get(tag - SegmentEncoder.FIRST_ENTRY_TAG)));
             }
@@ -62,8 +62,8 @@ final class SegmentDecoder {
         values[0] = shape.kind;
         for (int field = 1; field < numbers.length; field++) {
             if (shape.types[field] == Shape.Type.NUMBER) {
-                shape.lastNumbers[field][0] += in.signed();
-                numbers[field] = shape.lastNumbers[field][0];
+                shape.columns[field].lastStored += in.signed();
+                numbers[field] = shape.columns[field].lastStored;
             } else {
                 values[field] = shape.types[field] == Shape.Type.TEXT ? text() : personal();
             }

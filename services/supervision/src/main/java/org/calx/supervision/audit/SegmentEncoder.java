@@ -22,7 +22,7 @@ final class SegmentEncoder {
     final ByteWriter out = new ByteWriter();
 
     private final Map<String, List<Shape>> shapesByKind = new HashMap<>();
-    private final Map<String, long[]> lastByName = new HashMap<>();
+    private final Map<String, Shape.Column> columnsByName = new HashMap<>();
     private final Map<String, Integer> texts = new HashMap<>();
     private int nextTag = FIRST_ENTRY_TAG;
 
@@ -33,7 +33,7 @@ final class SegmentEncoder {
     /** Begins another segment with the same buffer and shapes. */
     void begin(long firstLeaf) {
         shapesByKind.values().forEach(shapes -> shapes.forEach(shape -> shape.tag = 0));
-        lastByName.values().forEach(last -> last[0] = 0);
+        columnsByName.values().forEach(Shape.Column::clear);
         texts.clear();
         nextTag = FIRST_ENTRY_TAG;
         out.clear();
@@ -41,20 +41,14 @@ final class SegmentEncoder {
         out.unsigned(firstLeaf);
     }
 
-    void saltKey(byte[] key) {
-        out.unsigned(SALT_KEY_TAG);
-        out.bytes(key);
-    }
-
     /** A segment that begins within a block has the number of its first salt after the key. */
     void saltKey(byte[] key, int firstSalt) {
-        saltKey(
-                firstSalt == 0
-                        ? key
-                        : ByteBuffer.allocate(key.length + Integer.BYTES)
-                                .put(key)
-                                .putInt(firstSalt)
-                                .array());
+        byte[] numbered = ByteBuffer.allocate(key.length + Integer.BYTES)
+                .put(key)
+                .putInt(firstSalt)
+                .array();
+        out.unsigned(SALT_KEY_TAG);
+        out.bytes(firstSalt == 0 ? key : numbered);
     }
 
     /** Writes nothing. */
@@ -66,7 +60,7 @@ final class SegmentEncoder {
                 return shape;
             }
         }
-        shapes.add(Shape.of(row, lastByName));
+        shapes.add(Shape.of(row, columnsByName));
         return shapes.getLast();
     }
 
@@ -81,8 +75,8 @@ final class SegmentEncoder {
         for (int field = 1; field < row.count; field++) {
             Object value = row.values[field];
             if (value == null) {
-                out.signed(row.numbers[field] - shape.lastNumbers[field][0]);
-                shape.lastNumbers[field][0] = row.numbers[field];
+                out.signed(row.numbers[field] - shape.columns[field].lastStored);
+                shape.columns[field].lastStored = row.numbers[field];
             } else if (value instanceof PersonalField personal) {
                 out.bytes(personal.commitment());
                 out.bytes(personal.ciphertext());

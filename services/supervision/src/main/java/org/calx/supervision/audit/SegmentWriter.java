@@ -15,7 +15,7 @@ final class SegmentWriter {
     static final int SEGMENT_ENTRIES = 4_096;
 
     /** Entries share the key of their salts in blocks of this many, wherever transactions and restarts fall. */
-    static final int BLOCK_ENTRIES = 256;
+    static final int BLOCK_ENTRIES = 1 << StoredHashes.TILE_LEVELS;
 
     private final MerkleTree tree;
     private final Row row = new Row();
@@ -23,7 +23,6 @@ final class SegmentWriter {
     private final LeafHasher hasher = new LeafHasher();
     private final PersonKeys personKeys = new PersonKeys();
     private final PersonCiphers ciphers = new PersonCiphers();
-    private byte[] entrySalts = new byte[0];
 
     /** Null until the first entry. */
     private SegmentEncoder encoder;
@@ -34,23 +33,28 @@ final class SegmentWriter {
     private long storedLeaves;
     private int storedBytes;
     private boolean isChunkDue;
-    private Transaction keyed;
-    private MerkleTree.Hashes hashes;
 
     SegmentWriter(MerkleTree tree) {
         this.tree = tree;
+    }
+
+    /** The number of entries, with those that are not hashed yet. */
+    long size() {
+        return tree.size() + hasher.count();
+    }
+
+    /** The root over all entries. */
+    byte[] root(Transaction transaction) {
+        hasher.appendTo(tree, AuditLog.hashes(transaction));
+        return tree.root();
     }
 
     void append(Transaction transaction, long sequence, long timeNs, Record event) {
         if (encoder == null) {
             resumeSalts(transaction);
             closeInherited(transaction);
-            encoder = new SegmentEncoder(tree.size());
+            encoder = new SegmentEncoder(size());
             begin();
-        }
-        if (transaction != keyed) {
-            keyed = transaction;
-            hashes = AuditLog.hashes(transaction);
         }
         row.fill(sequence, timeNs, event);
         Shape shape = encoder.shapeOf(row);
@@ -59,17 +63,21 @@ final class SegmentWriter {
         Optional<byte[]> personKey = personId == 0 ? Optional.empty() : keyOf(transaction, personId, sequence);
         byte[] sealingKey =
                 personId == 0 ? null : personKey.orElseGet(() -> AuditSeeds.nextPersonKey(transaction, personId));
-        drawSalts();
+        byte[] entrySalts = drawSalts();
         if (personId != 0) {
-            seal(shape, sealingKey, personKey.isPresent());
+            seal(shape, entrySalts, sealingKey, personKey.isPresent());
             shape = encoder.shapeOf(row);
         }
         encoder.add(shape, row);
         index.add(shape, row.numbers);
-        tree.append(hashes, hasher.hash(shape, row.numbers, row.values, entrySalts));
+        hasher.add(shape, row.numbers, row.values, entrySalts);
+        // The store has no hashes inside a tile, so entries can wait across commits to be hashed together.
+        if (size() % BLOCK_ENTRIES == 0) {
+            hasher.appendTo(tree, AuditLog.hashes(transaction));
+        }
 
-        if (tree.size() % SEGMENT_ENTRIES == 0) {
-            index.close(transaction, firstLeaf, tree.size(), encoder.out.compressed());
+        if (size() % SEGMENT_ENTRIES == 0) {
+            index.close(transaction, firstLeaf, size(), encoder.out.compressed());
             begin();
         }
         if (!isChunkDue) {
@@ -89,12 +97,11 @@ final class SegmentWriter {
     }
 
     private void begin() {
-        firstLeaf = tree.size();
+        firstLeaf = size();
         storedLeaves = firstLeaf;
         storedBytes = 0;
         encoder.begin(firstLeaf);
         index = new SegmentIndex();
-        keyed = null;
     }
 
     /** An earlier writer's open segment is closed short, since its encoder is gone. */
@@ -124,25 +131,22 @@ final class SegmentWriter {
 
     private Optional<byte[]> keyOf(Transaction transaction, long accountId, long sequence) {
         return sequence == 0
-                ? Optional.of(PersonKeys.findOrCreate(transaction, accountId, tree.size()))
-                : personKeys.forEvent(transaction, accountId, tree.size());
+                ? Optional.of(PersonKeys.findOrCreate(transaction, accountId, size()))
+                : personKeys.forEvent(transaction, accountId, size());
     }
 
-    private void drawSalts() {
-        if (tree.size() % BLOCK_ENTRIES == 0) {
+    private byte[] drawSalts() {
+        if (size() % BLOCK_ENTRIES == 0) {
             salts.start(AuditSeeds.saltKey(saltSeed, tree.root()), 0);
         }
-        if (salts.count() == 0 || tree.size() == firstLeaf) {
+        if (salts.count() == 0 || size() == firstLeaf) {
             encoder.saltKey(salts.key(), salts.count());
         }
-        if (entrySalts.length < row.count * Entry.SALT_BYTES) {
-            entrySalts = new byte[row.count * Entry.SALT_BYTES];
-        }
-        salts.next(entrySalts, row.count);
+        return salts.next(row.count);
     }
 
     /** Unless the key is kept, only commitments that cannot be opened are stored. */
-    private void seal(Shape shape, byte[] key, boolean isKeyKept) {
+    private void seal(Shape shape, byte[] entrySalts, byte[] key, boolean isKeyKept) {
         for (int field : shape.personalFields) {
             if (!row.isEmpty(field)) {
                 byte[] nonce = Arrays.copyOfRange(entrySalts, field * Entry.SALT_BYTES, (field + 1) * Entry.SALT_BYTES);
@@ -155,13 +159,10 @@ final class SegmentWriter {
     private void storeChunk(Transaction transaction) {
         isChunkDue = false;
         personKeys.onStatement();
-        if (storedLeaves < tree.size()) {
+        if (storedLeaves < size()) {
             transaction.defer(
-                    "INSERT INTO audit_chunk VALUES (?, ?, ?)",
-                    storedLeaves,
-                    tree.size(),
-                    encoder.out.from(storedBytes));
-            storedLeaves = tree.size();
+                    "INSERT INTO audit_chunk VALUES (?, ?, ?)", storedLeaves, size(), encoder.out.from(storedBytes));
+            storedLeaves = size();
             storedBytes = encoder.out.length();
         }
     }

@@ -1,6 +1,5 @@
 package org.calx.supervision.audit;
 
-import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
@@ -29,22 +28,6 @@ public final class Sha256 {
             digest.update(part);
         }
         return digest.digest();
-    }
-
-    static byte[] ofPart(byte[] bytes, int from, int length) {
-        MessageDigest digest = SHARED.get();
-        digest.update(bytes, from, length);
-        return digest.digest();
-    }
-
-    static void into(byte[] out, int at, byte[] bytes, int from, int length) {
-        MessageDigest digest = SHARED.get();
-        digest.update(bytes, from, length);
-        try {
-            digest.digest(out, at, BYTES);
-        } catch (DigestException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** The hash of a leaf. */

@@ -3,9 +3,12 @@ package org.calx.supervision.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.supervision.audit.internal.ByteReader;
 import org.calx.supervision.audit.internal.ByteWriter;
 
@@ -25,18 +28,59 @@ final class Shape {
         }
     }
 
+    /** The fields of one name in a segment, in any kind of entry. Values often repeat, so it keeps their {@code name=value} in UTF-8. */
+    static final class Column {
+        /** With the sign. */
+        private static final int MAX_DIGITS = 20;
+
+        /** The UTF-8 of {@code name=}. */
+        final byte[] prefix;
+
+        /** The next number is stored as the difference to this one. */
+        long lastStored;
+
+        /** How many bytes of the last result of {@link #pair(long)} count. */
+        int numberPairLength;
+
+        private final Function<String, byte[]> encoding;
+        private final Map<String, byte[]> textPairs = new HashMap<>();
+        private final UnsafeBuffer numberPair;
+        private long pairedNumber;
+
+        Column(String name) {
+            encoding = text -> (name + "=" + text).getBytes(UTF_8);
+            prefix = encoding.apply("");
+            numberPair = new UnsafeBuffer(Arrays.copyOf(prefix, prefix.length + MAX_DIGITS));
+        }
+
+        /** Begins another segment. */
+        void clear() {
+            lastStored = 0;
+            textPairs.clear();
+        }
+
+        byte[] pair(String text) {
+            return textPairs.computeIfAbsent(text, encoding);
+        }
+
+        /** Returns an array that the next call overwrites. */
+        byte[] pair(long number) {
+            if (number != pairedNumber || numberPairLength == 0) {
+                pairedNumber = number;
+                numberPairLength = prefix.length + numberPair.putLongAscii(prefix.length, number);
+            }
+            return numberPair.byteArray();
+        }
+    }
+
     final String kind;
     final String[] names;
     final Type[] types;
 
-    /** The UTF-8 of {@code name=}. */
-    final byte[][] prefixes;
+    final Column[] columns;
 
     /** What each field indexes; null for most. */
     final AuditLog.Key[] keys;
-
-    /** The segment's last number under each field's name, in any kind of entry. The next is stored as the difference. */
-    final long[][] lastNumbers;
 
     /** The fields that may name a person. */
     final int[] personalFields;
@@ -49,23 +93,15 @@ final class Shape {
     /** What its entries begin with; 0 until the encoder has written it. */
     int tag;
 
-    /** Each field's last two texts and their bytes: most have one value, or a side. */
-    private final String[] recentTexts;
-
-    private final byte[][] recentBytes;
-
-    private Shape(String kind, String[] names, Type[] types, Map<String, long[]> lastByName) {
+    private Shape(String kind, String[] names, Type[] types, Map<String, Column> columnsByName) {
         this.kind = kind;
         this.names = names;
         this.types = types;
-        recentTexts = new String[2 * names.length];
-        recentBytes = new byte[recentTexts.length][];
-        prefixes =
-                Arrays.stream(names).map(name -> (name + "=").getBytes(UTF_8)).toArray(byte[][]::new);
+
         keys = Arrays.stream(names).map(name -> AuditLog.Key.of(kind, name)).toArray(AuditLog.Key[]::new);
-        lastNumbers = Arrays.stream(names)
-                .map(name -> lastByName.computeIfAbsent(name, _ -> new long[1]))
-                .toArray(long[][]::new);
+        columns = Arrays.stream(names)
+                .map(name -> columnsByName.computeIfAbsent(name, Column::new))
+                .toArray(Column[]::new);
         personalFields = IntStream.range(0, names.length)
                 .filter(field -> PersonalField.NAMES.contains(names[field]))
                 .toArray();
@@ -73,13 +109,13 @@ final class Shape {
         hasPersonalData = List.of(types).contains(Type.PERSONAL);
     }
 
-    static Shape of(Row row, Map<String, long[]> lastByName) {
+    static Shape of(Row row, Map<String, Column> columnsByName) {
         Type[] types = Arrays.stream(row.values, 0, row.count).map(Type::of).toArray(Type[]::new);
-        return new Shape(row.kind(), Arrays.copyOf(row.names, row.count), types, lastByName);
+        return new Shape(row.kind(), Arrays.copyOf(row.names, row.count), types, columnsByName);
     }
 
     /** @throws IllegalArgumentException if it is malformed */
-    static Shape read(ByteReader in, Map<String, long[]> lastByName) {
+    static Shape read(ByteReader in, Map<String, Column> columnsByName) {
         String kind = in.text();
         String[] names = new String[in.upTo(in.remaining())];
         Type[] types = new Type[names.length];
@@ -93,22 +129,7 @@ final class Shape {
         if (names.length <= SEQUENCE_FIELD || types[0] != Type.TEXT) {
             throw new IllegalArgumentException("an entry lacks its kind or number");
         }
-        return new Shape(kind, names, types, lastByName);
-    }
-
-    /** The bytes of a field's text, which must not be changed. */
-    byte[] utf8(int field, String text) {
-        int at = 2 * field;
-        if (text.equals(recentTexts[at])) {
-            return recentBytes[at];
-        }
-        if (!text.equals(recentTexts[at + 1])) {
-            recentTexts[at] = recentTexts[at + 1];
-            recentBytes[at] = recentBytes[at + 1];
-            recentTexts[at + 1] = text;
-            recentBytes[at + 1] = text.getBytes(UTF_8);
-        }
-        return recentBytes[at + 1];
+        return new Shape(kind, names, types, columnsByName);
     }
 
     void write(ByteWriter out) {

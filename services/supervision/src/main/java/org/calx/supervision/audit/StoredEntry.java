@@ -37,10 +37,6 @@ record StoredEntry(long leaf, Shape shape, long[] numbers, Object[] values, byte
         return false;
     }
 
-    byte[] hash(LeafHasher hasher) {
-        return hasher.hash(shape, numbers, values, salts()).clone();
-    }
-
     /**
      * The entry with all that is not erased. Its bytes are made only if they are needed, which in a replay they seldom are.
      *
@@ -56,11 +52,15 @@ record StoredEntry(long leaf, Shape shape, long[] numbers, Object[] values, byte
                 fields.put(name, text(field));
             } else if (personKey != null && personal.ciphertext().length > 0) {
                 opened[field] = personal.open(name, personKey, Salts.of(saltKey, firstSalt + field, 1));
-                int from = Entry.SALT_BYTES + shape.prefixes[field].length;
+                int from = Entry.SALT_BYTES + shape.columns[field].prefix.length;
                 fields.put(name, new String(opened[field], from, opened[field].length - from, UTF_8));
             }
         }
         return new Entry(fields, () -> bytes(opened));
+    }
+
+    Entry erased() {
+        return new Entry(bytes(new byte[values.length][]));
     }
 
     private byte[] bytes(byte[][] opened) {
@@ -75,9 +75,9 @@ record StoredEntry(long leaf, Shape shape, long[] numbers, Object[] values, byte
                 out.writeBytes(personal.commitment());
             } else {
                 byte[] value = text(field).getBytes(UTF_8);
-                out.writeBytes(length(Entry.SALT_BYTES + shape.prefixes[field].length + value.length));
+                out.writeBytes(length(Entry.SALT_BYTES + shape.columns[field].prefix.length + value.length));
                 out.writeBytes(Arrays.copyOfRange(salts, field * Entry.SALT_BYTES, (field + 1) * Entry.SALT_BYTES));
-                out.writeBytes(shape.prefixes[field]);
+                out.writeBytes(shape.columns[field].prefix);
                 out.writeBytes(value);
             }
         }

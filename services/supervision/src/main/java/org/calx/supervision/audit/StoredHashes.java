@@ -10,7 +10,6 @@ final class StoredHashes implements MerkleTree.Hashes {
     static final int TILE_LEVELS = 8;
 
     private final Transaction transaction;
-    private LeafHasher hasher;
     private Segments segments;
     private long rowCount;
 
@@ -22,7 +21,6 @@ final class StoredHashes implements MerkleTree.Hashes {
     public byte[] get(int level, long index) {
         if (segments == null) {
             segments = new Segments(transaction);
-            hasher = new LeafHasher();
             rowCount = RowEntries.count(transaction);
         }
         long from = index << level;
@@ -37,7 +35,8 @@ final class StoredHashes implements MerkleTree.Hashes {
                     .orElseThrow(() -> lacking(from));
         }
         List<byte[]> hashes = new ArrayList<>(RowEntries.hashes(transaction, from, Math.min(to, rowCount)));
-        segments.read(Math.max(from, rowCount), to, entry -> hashes.add(entry.hash(hasher)));
+        segments.read(
+                Math.max(from, rowCount), to, entry -> hashes.add(entry.erased().leafHash()));
         if (hashes.size() != to - from) {
             throw lacking(from);
         }

@@ -1,8 +1,7 @@
 package org.calx.supervision.service;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.calx.model.Currency;
 import org.calx.service.store.Transaction;
 import org.calx.supervision.customer.AccountRules;
@@ -14,14 +13,14 @@ final class DailySums {
     /** With the stored sum's cap of ten times this, no sum can overflow. */
     private static final long MAX_ADDED_MICROS = 100_000_000_000_000_000L;
 
-    private record Subject(int accountId, Currency currency, long day) {}
-
     private static final class Sum {
+        int accountId;
+        Currency currency;
         long micros;
         long lastNs;
     }
 
-    private final Map<Subject, Sum> sums = new HashMap<>();
+    private final Long2ObjectHashMap<Sum> sums = new Long2ObjectHashMap<>();
     private final AccountRules.Kind kind;
     private Transaction owner;
 
@@ -36,21 +35,26 @@ final class DailySums {
             owner = transaction;
             transaction.beforeNextStatement(this::write);
         }
-        Sum sum = sums.computeIfAbsent(new Subject(accountId, currency, timeNs / DAY_NS), _ -> new Sum());
+        long dayAndCurrency = timeNs / DAY_NS << Byte.SIZE | currency.ordinal();
+        Sum sum = sums.computeIfAbsent(
+                dayAndCurrency << Integer.SIZE | Integer.toUnsignedLong(accountId), _ -> new Sum());
+        sum.accountId = accountId;
+        sum.currency = currency;
         sum.micros = Math.min(MAX_ADDED_MICROS, sum.micros + Math.min(MAX_ADDED_MICROS, micros));
         sum.lastNs = timeNs;
     }
 
     private void write() {
-        sums.forEach((subject, sum) -> owner.defer(
-                "INSERT INTO account_act VALUES (?, ?, ?, ?, ?, ?, '') ON CONFLICT (account, kind, currency, id)"
-                        + " DO UPDATE SET micros = account_act.micros + excluded.micros, time_ns = excluded.time_ns WHERE account_act.micros < 1000000000000000000",
-                subject.accountId,
-                kind.name(),
-                subject.currency.name(),
-                subject.day,
-                sum.lastNs,
-                sum.micros));
+        sums.values()
+                .forEach(sum -> owner.defer(
+                        "INSERT INTO account_act VALUES (?, ?, ?, ?, ?, ?, '') ON CONFLICT (account, kind, currency, id)"
+                                + " DO UPDATE SET micros = account_act.micros + excluded.micros, time_ns = excluded.time_ns WHERE account_act.micros < 1000000000000000000",
+                        sum.accountId,
+                        kind.name(),
+                        sum.currency.name(),
+                        sum.lastNs / DAY_NS,
+                        sum.lastNs,
+                        sum.micros));
         owner = null;
     }
 }

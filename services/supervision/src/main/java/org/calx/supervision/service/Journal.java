@@ -81,6 +81,11 @@ final class Journal {
         return ownEntries;
     }
 
+    /** The number of entries in memory; 0 before the first transaction. */
+    long size() {
+        return log == null ? 0 : log.size();
+    }
+
     long append(Transaction transaction, long sequence, long timeNs, Record event) {
         load(transaction);
         long leaf = log.append(transaction, sequence, timeNs, event);

@@ -27,8 +27,12 @@ record PayeeCheck(IdentityLookup identity, Enforcement enforcement, Cases cases)
         return verdict.orElse(false);
     }
 
-    /** Completes the checks that wait. A case takes over before a restriction ends, so that nothing is paid in between. */
-    void retry(Transaction transaction) {
+    /**
+     * Completes the checks that wait. A case takes over before a restriction ends, so that nothing is paid in between.
+     *
+     * @return whether more may be waiting
+     */
+    boolean retry(Transaction transaction) {
         List<Held> waiting = transaction.query(
                 "SELECT account, source FROM restriction WHERE source LIKE ? ORDER BY account, source LIMIT ?",
                 row -> new Held(row.getInt(1), row.getString(2)),
@@ -38,7 +42,7 @@ record PayeeCheck(IdentityLookup identity, Enforcement enforcement, Cases cases)
             String[] idAndAddress = held.source.substring(SOURCE.length()).split(TO, 2);
             Optional<Boolean> verdict = isUndeclared(transaction, held.accountId, idAndAddress[1]);
             if (verdict.isEmpty()) {
-                return;
+                return true;
             }
             if (verdict.get()) {
                 String summary = "Withdrawal " + idAndAddress[0] + " is going to an undeclared bank account.";
@@ -46,6 +50,7 @@ record PayeeCheck(IdentityLookup identity, Enforcement enforcement, Cases cases)
             }
             enforcement.demand(transaction, held.accountId, held.source, AccountStatus.ACTIVE);
         }
+        return !waiting.isEmpty();
     }
 
     /** The last approved application counts while a change waits. An account that has never applied is not checked. */

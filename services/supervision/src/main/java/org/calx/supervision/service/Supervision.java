@@ -57,6 +57,10 @@ final class Supervision implements NettedService {
     private boolean areHouseAccountsReleased;
 
     private long sweptNs;
+
+    /** Whether the next tick needs the store even if the log has not grown. */
+    private boolean hasTickWork;
+
     private volatile long signedSize;
 
     /** @param clockNs nanoseconds since 1970-01-01 @param serviceThread runs the slices of long methods */
@@ -131,6 +135,7 @@ final class Supervision implements NettedService {
             return null;
         });
         areHouseAccountsReleased = false;
+        hasTickWork = true;
         isRegisterComplete = false;
     }
 
@@ -213,6 +218,7 @@ final class Supervision implements NettedService {
         }
         if (sweptNs == 0 || nowNs - sweptNs >= SWEEP_NS) {
             sweptNs = nowNs;
+            hasTickWork = true;
             screening.retry();
             runtime.transact(transaction -> {
                 journal.thinCheckpoints(transaction);
@@ -231,18 +237,25 @@ final class Supervision implements NettedService {
             lists.check();
             credentials.ifPresent(on -> on.doWork(nowNs));
             screening.retryUnanswered();
-            long signedBefore = signedSize;
-            signedSize = runtime.transact(transaction -> {
-                payees.retry(transaction);
-                Checkpoint checkpoint = journal.checkpoint(transaction);
-                forks.onSigned(transaction, checkpoint);
-                witnesses.work(transaction, checkpoint);
-                coldSegments.ifPresent(cold -> cold.work(transaction, journal.coldEnd(transaction), nowNs));
-                return checkpoint.size();
-            });
-            work += signedSize == signedBefore ? 0 : 1;
+            if (hasTickWork || journal.size() != signedSize || DueWork.isPrompted()) {
+                long signedBefore = signedSize;
+                signedSize = runtime.transact(transaction -> tick(transaction, nowNs));
+                work += signedSize == signedBefore ? 0 : 1;
+            }
         }
         return work;
+    }
+
+    /** Signs the log, goes on with what waits for others, and returns the signed size. */
+    private long tick(Transaction transaction, long nowNs) {
+        hasTickWork = payees.retry(transaction);
+        Checkpoint checkpoint = journal.checkpoint(transaction);
+        forks.onSigned(transaction, checkpoint);
+        hasTickWork |= witnesses.work(transaction, checkpoint);
+        // Surveillance is saved at the first quiet tick.
+        hasTickWork |= checkpoint.size() != signedSize;
+        coldSegments.ifPresent(cold -> hasTickWork |= cold.work(transaction, journal.coldEnd(transaction), nowNs));
+        return checkpoint.size();
     }
 
     @Override

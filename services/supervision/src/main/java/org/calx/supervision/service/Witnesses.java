@@ -42,10 +42,10 @@ final class Witnesses {
         witnesses.keySet().forEach(key -> contacts.put(key, new Contact()));
     }
 
-    /** Takes the answers that have come, and asks again. */
-    void work(Transaction transaction, Checkpoint newest) {
+    /** Takes the answers that have come, and asks again. Returns whether any witness has yet to cosign. */
+    boolean work(Transaction transaction, Checkpoint newest) {
         if (contacts.values().stream().anyMatch(contact -> contact.answer != null && !contact.answer.isDone())) {
-            return;
+            return true;
         }
         contacts.forEach((key, contact) -> {
             if (contact.answer != null) {
@@ -71,6 +71,7 @@ final class Witnesses {
                         HttpRequest.newBuilder(witnesses.get(key)).POST(HttpRequest.BodyPublishers.ofString(body)));
             }
         });
+        return contacts.values().stream().anyMatch(contact -> contact.cosignedSize < newest.size());
     }
 
     private static String take(Transaction transaction, NoteKey key, Contact contact, Http.Reply answer) {

@@ -27,6 +27,9 @@ public final class Surveillance implements Conduct, Stateful {
     private final SelfTrades selfTrades;
     private final Conduct[] rules;
 
+    /** The rules that look at every event. Most do not, and an order has seven events. */
+    private final transient Conduct[] eventRules;
+
     /** Starts a date. @param carry the state at its start; empty for a new venue */
     public Surveillance(Map<Threshold, Double> thresholds, List<Record> carry, Consumer<Alert> alerts) {
         this.thresholds = thresholds;
@@ -50,7 +53,13 @@ public final class Surveillance implements Conduct, Stateful {
             new OwnRules(watch, profiles),
             bulletin
         };
+        eventRules = Stream.of(rules).filter(Surveillance::seesEvents).toArray(Conduct[]::new);
         carry.forEach(event -> market.apply(0, event));
+    }
+
+    private static boolean seesEvents(Conduct rule) {
+        return Stream.of(rule.getClass().getMethods())
+                .anyMatch(method -> "saw".equals(method.getName()) && !method.isDefault());
     }
 
     /** Applies an event. @return this, or a new instance if the event has begun another business date */
@@ -125,7 +134,7 @@ public final class Surveillance implements Conduct, Stateful {
 
     @Override
     public void saw(Record event) {
-        for (Conduct rule : rules) {
+        for (Conduct rule : eventRules) {
             rule.saw(event);
         }
     }

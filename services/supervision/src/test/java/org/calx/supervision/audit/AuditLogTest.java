@@ -168,7 +168,7 @@ class AuditLogTest {
     void anErasureCannotHideMoreThanPersonalFields() {
         store.transact(t -> log.append(t, 1, 0, new Priced(1, "A")));
         SegmentEncoder forged = new SegmentEncoder(0);
-        forged.saltKey(new byte[Salts.KEY_BYTES]);
+        forged.saltKey(new byte[Salts.KEY_BYTES], 0);
         Row row = new Row();
         row.fill(1, 0, new Priced(1, "A"));
         row.values[row.count - 1] = new PersonalField(new byte[Sha256.BYTES], new byte[0]);

@@ -70,14 +70,16 @@ public final class ColdSegments {
      *
      * @param endLeaf segments that end after it stay in the store
      * @param nowNs a monotonic clock
+     * @return whether the next step is due soon
      */
-    public void work(Transaction transaction, long endLeaf, long nowNs) {
+    public boolean work(Transaction transaction, long endLeaf, long nowNs) {
         if (!isStarted) {
             isStarted = true;
             copiedNs = nowNs;
         }
         if (job != null && job.isDone()) {
             finish(transaction, nowNs);
+            return true;
         } else if (job == null && (failure == null || nowNs - failedNs >= RETRY_NS)) {
             ColdFiles files = transaction.coldFiles().orElseThrow();
             List<Body> bodies = uncopied(transaction, endLeaf);
@@ -92,6 +94,7 @@ public final class ColdSegments {
                         .ifPresent(file -> job = CompletableFuture.supplyAsync(() -> confirm(files, file), background));
             }
         }
+        return job != null || failure != null;
     }
 
     /** Why the last file could not be written, until one has been. */

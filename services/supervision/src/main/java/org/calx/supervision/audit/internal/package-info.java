@@ -1,2 +1,2 @@
-/** The audit log's tables and byte formats, which the rest of the service shares. */
+/** The audit log's tables, byte formats and hashing in batches. */
 package org.calx.supervision.audit.internal;
