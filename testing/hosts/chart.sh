@@ -31,6 +31,7 @@ until kubectl get --raw /readyz >/dev/null 2>&1; do
 done
 
 all=(--set image=calx --set tlsSecret=tls --set fix=true --set binary=true --set relay=true --set metrics=true
+  --set feedRelays.replicas=2 --set feedRelays.podNetwork=10.244.0.0/16 --set feedRelays.tlsName=venue.example
   --set 'backups.recipients={age1example}')
 helm install one "$chart" --set image=calx --set insecureHttp=true
 # What is switched on later must not touch a field that cannot change.
@@ -39,7 +40,7 @@ helm install three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts
 helm template three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts |
   kubectl apply --dry-run=server --validate=strict -f - 2>/dev/null
 kubectl get statefulsets,services,pvc,pdb -o name
-kubectl get service/one-metrics service/three-{0,1,2}-metrics statefulset/three-{0,1,2} pvc/three-backups >/dev/null
+kubectl get service/one-metrics service/three-{0,1,2}-metrics statefulset/three-{0,1,2} pvc/three-backups {deployment,service}/three-feed >/dev/null
 ports=$(kubectl get statefulset three-2 -o 'jsonpath={.spec.template.spec.containers[0].ports[*].containerPort}')
 echo "ports $ports"
 [ "$ports" = '8082 9880 9902 9001 9464' ]

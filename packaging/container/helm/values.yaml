@@ -19,6 +19,16 @@ binary: false
 relay: false
 # All processes' metrics, without TLS or a password, at port 9464 of the service RELEASE-metrics, or RELEASE-0-metrics and so on.
 metrics: false
+# Relays for users who watch prices, at port 8080 of the service RELEASE-feed. See docs/operating/relays.md.
+feedRelays:
+  # Each takes 19,000 WebSockets.
+  replicas: 0
+  # The pods' addresses, such as 10.244.0.0/16. They become the gateway's trusted-proxies, so any pod there can state clients' addresses.
+  podNetwork: ""
+  # With tlsSecret, a name in its certificate.
+  tlsName: ""
+  resources:
+    requests: { cpu: 500m, memory: 768Mi }
 backups:
   # Public keys of age. With any, the first node writes scheduled backups to a volume of their own.
   recipients: []

@@ -66,6 +66,9 @@ spec:
                 {{- else }}
                 insecure-http = true
                 {{- end }}
+                {{- with ($.Values.feedRelays).podNetwork }}
+                trusted-proxies = [{{ quote . }}]
+                {{- end }}
                 {{- if $.Values.fix }}
                 fix.address = "0.0.0.0:9878"
                 {{- end }}

@@ -39,6 +39,8 @@ import org.calx.gateway.internal.SilenceLimit;
 import org.calx.gateway.internal.TrustLimits;
 import org.calx.gateway.internal.binary.BinaryServer;
 import org.calx.gateway.internal.binary.BinarySettings;
+import org.calx.gateway.internal.fanout.RelayServer;
+import org.calx.gateway.internal.fanout.RelaySettings;
 import org.calx.gateway.shape.VenueNotes;
 import org.calx.gateway.web.TlsFiles;
 import org.calx.service.internal.facts.CardPayers;
@@ -50,7 +52,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code calx gateway}: one gateway to a cluster, until it is told to end. */
-@Command(name = "gateway", description = "Run a gateway to the exchange's cluster.")
+@Command(name = "gateway", description = "Run a gateway to the exchange's cluster, or a relay that follows a gateway.")
 final class GatewayCommand implements Callable<Integer> {
     private static final Duration LEADER_PATIENCE = Duration.ofSeconds(10);
     private static final Duration END_WITHIN = Duration.ofSeconds(10);
@@ -69,6 +71,9 @@ final class GatewayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (ConfigFile.readWithAnyKeys(file).has(RelaySettings.FOLLOW)) {
+            return runRelay(RelaySettings.read(file));
+        }
         GatewaySettings settings = GatewaySettings.read(file);
         tls = GatewaySettings.tls(file);
         readiness = GatewayReadiness.of(file);
@@ -100,10 +105,27 @@ final class GatewayCommand implements Callable<Integer> {
                     + ops.url(settings.ops().host()));
             fix.ifPresent(acceptor -> System.out.println("fix " + acceptor.address()));
             binary.ifPresent(server -> System.out.println("binary " + server.address()));
-            end.await(gateway);
+            end.await(gateway.failure());
             if (drain.isPositive()) {
                 gateway.drain(drain);
             }
+            return ExitCode.OK;
+        }
+    }
+
+    private static int runRelay(RelaySettings settings) {
+        try (GatewayEnd end = new GatewayEnd(END_WITHIN);
+                RelayServer relay = new RelayServer(settings);
+                Metrics metrics = new Metrics()
+                        .flag("calx.gateway.ready", "Whether it follows a gateway", relay::isReady)
+                        .gauge("calx.gateway.connections", "Open WebSockets", relay::openConnections);
+                OpsServer _ = settings.config().has("ops")
+                        ? OpsServer.start(
+                                        settings.config().address("ops"), relay::isReady, () -> Map.of("kind", "relay"))
+                                .metrics(metrics)
+                        : null) {
+            System.out.println("relay listens on " + settings.http().host() + ":" + relay.port());
+            end.await(relay.ended());
             return ExitCode.OK;
         }
     }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
-import org.calx.gateway.GatewayServer;
 
 /**
  * How a gateway's process ends: after a signal with {@link ExitCode#OK}; with a line and {@link ExitCode#FAILED} when the
@@ -26,8 +25,8 @@ final class GatewayEnd implements AutoCloseable {
     }
 
     /** Waits for a signal. @throws UserError if the gateway cannot go on */
-    void await(GatewayServer gateway) {
-        gateway.failure().thenAccept(this::end);
+    void await(CompletableFuture<String> failure) {
+        failure.thenAccept(this::end);
         String why = reason.join();
         if (!why.equals(SIGNAL)) {
             throw new UserError(ExitCode.FAILED, line(why));

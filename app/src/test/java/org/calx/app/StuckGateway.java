@@ -48,7 +48,7 @@ final class StuckGateway {
 
     private static void await(GatewayEnd end, GatewayServer gateway, boolean hangs) {
         try {
-            end.await(gateway);
+            end.await(gateway.failure());
         } finally {
             if (hangs) {
                 waitFor(NEVER);

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.internal.ImageRequests;
 import org.calx.api.internal.env.Environment;
@@ -28,6 +29,8 @@ import org.calx.gateway.forward.Services;
 import org.calx.gateway.guard.Guards;
 import org.calx.gateway.guard.SessionCounts;
 import org.calx.gateway.internal.download.DownloadRoute;
+import org.calx.gateway.internal.fanout.Follower;
+import org.calx.gateway.internal.io.SocketLoop;
 import org.calx.gateway.internal.port.GatewayPort;
 import org.calx.gateway.internal.port.WebPort;
 import org.calx.gateway.loop.ExchangeLoop;
@@ -130,7 +133,7 @@ public final class GatewayServer implements AutoCloseable {
                         loop,
                         mirror,
                         () -> hasReadHistory.getAsBoolean() && extension.allowsReady(),
-                        () -> connect(dispatcher, limits),
+                        () -> connect(limits, count),
                         waiting),
                 config.exposure());
         extension.attach(context, dispatcher, this::isReady);
@@ -190,17 +193,33 @@ public final class GatewayServer implements AutoCloseable {
                 .addRouting(http)
                 .addRouting(WsRouting.builder().endpoint("/ws/api/v2", new WsListener() {}))
                 .build();
-        Door door = new Door(
-                new WebSocketUpgrade(WsConfig.create(), entrance, maxMessage),
-                config.limits().maxConnections(),
-                notes::relay);
+        Door door = new Door(webSockets(config), config.limits().maxConnections(), notes::relay);
         WebPort port = new WebPort(config.host(), config.port(), door, router);
         tls.ifPresent(pem -> port.useTls(pem.files().read().sslContext()));
         return port;
     }
 
-    private Connection connect(Dispatcher dispatcher, GatewayLimits limits) {
-        Connection connection = new Connection(dispatcher, limits, count, waiting, guards, this::forget);
+    /** Relays' clients have no socket here, and so have places of their own. */
+    private WebSocketUpgrade webSockets(GatewayConfig config) {
+        GatewayLimits limits = config.limits().withMaxConnections(Follower.MAX_CLIENTS);
+        ConnectionCount places = new ConnectionCount(Follower.MAX_CLIENTS);
+        Follower.Source source = new Follower.Source(
+                new SocketLoop(loop.sockets(), loop::isCurrentThread),
+                hub::tap,
+                () -> connect(limits, places),
+                () -> entrance.inside().isReady());
+        Function<Boolean, Connection> accept = isRelay -> {
+            Connection connection = isRelay
+                    ? source.connect(this::forget)
+                    : entrance.inside().connections().get();
+            connections.add(connection);
+            return connection;
+        };
+        return new WebSocketUpgrade(WsConfig.create(), config.exposure(), accept, limits.maxMessageBytes());
+    }
+
+    private Connection connect(GatewayLimits limits, ConnectionCount places) {
+        Connection connection = new Connection(dispatcher, limits, places, waiting, guards, this::forget);
         connections.add(connection);
         return connection;
     }

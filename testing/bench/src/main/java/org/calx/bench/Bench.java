@@ -22,6 +22,7 @@ import picocli.CommandLine.Command;
             FootprintBench.class,
             LoadBench.class,
             ConnectionsBench.class,
+            RelaysBench.class,
             FloodBench.class,
             RecoveryBench.class,
             MarginBench.class,

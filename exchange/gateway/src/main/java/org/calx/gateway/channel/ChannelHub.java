@@ -8,9 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.calx.gateway.auth.Identity;
+import org.calx.gateway.internal.io.Feed;
 import org.calx.gateway.rpc.ErrorCode;
 import org.calx.gateway.rpc.RpcException;
 import org.calx.gateway.shape.OperatorNotes;
@@ -42,6 +45,7 @@ public final class ChannelHub implements ChangeListener {
     private final Map<Subscriber, Map<String, Subscription>> subscriptions = new HashMap<>();
     private final Map<Interval, Set<Topic>> due = new HashMap<>();
     private final Map<Interval, Long> flushedNs = new HashMap<>();
+    private final Map<Topic, CompletableFuture<List<byte[]>>> wantedSnapshots = new LinkedHashMap<>();
 
     public ChannelHub(VenueMirror mirror, OperatorNotes notes, LongSupplier nanoTime, int maxSubscriptions) {
         this.mirror = mirror;
@@ -114,6 +118,45 @@ public final class ChannelHub implements ChangeListener {
         });
     }
 
+    /** Subscribes a relay to a public channel, as {@link Feed#open} says. Not part of the API. */
+    public Feed.Tap tap(String channel, Consumer<byte[]> updates) {
+        Optional<Topic> found = channel.startsWith(USER_PREFIX) ? Optional.empty() : find(channel, null);
+        if (found.isEmpty()) {
+            return new Feed.Tap(CompletableFuture.completedFuture(Feed.Content.NONE), CompletableFuture::new, () -> {});
+        }
+        // A direct subscriber that joins ends the topic's interval early, which must not cost a message for every
+        // client of every relay.
+        String key = found.get().interval() == Interval.RAW ? channel : "relays#" + channel;
+        Topic topic = topic(channel, new Subscription(key, null, null));
+        topic.relays.add(updates);
+        boolean hasEvents = topic instanceof RowsTopic
+                || topic instanceof ServiceTopics.Relayed && topic.first().isEmpty();
+        return new Feed.Tap(
+                CompletableFuture.completedFuture(hasEvents ? Feed.Content.EVENTS : Feed.Content.STATE),
+                () -> wantedSnapshots.computeIfAbsent(topic, _ -> new CompletableFuture<>()),
+                () -> {
+                    topic.relays.remove(updates);
+                    if (topic.isUnused()) {
+                        drop(key, topic);
+                    }
+                });
+    }
+
+    /** A snapshot waits for the end of its topic's interval, so that new subscribers cause no further update. */
+    private void sendSnapshots() {
+        for (Topic topic : List.copyOf(wantedSnapshots.keySet())) {
+            if (!due.get(topic.interval()).contains(topic)) {
+                wantedSnapshots.remove(topic).complete(topic.snapshot());
+            }
+        }
+    }
+
+    private void drop(String key, Topic topic) {
+        topics.remove(key);
+        due.get(topic.interval()).remove(topic);
+        wantedSnapshots.remove(topic);
+    }
+
     private Topic topic(String channel, Subscription subscription) {
         Topic topic = topics.get(subscription.key);
         if (topic == null) {
@@ -179,7 +222,7 @@ public final class ChannelHub implements ChangeListener {
 
     /** Ends subscriptions. @return the channels that were subscribed */
     public List<String> unsubscribe(Subscriber subscriber, List<String> channels) {
-        Map<String, Subscription> mine = subscriptions.getOrDefault(subscriber, Map.of());
+        Map<String, Subscription> mine = subscriptions.getOrDefault(subscriber, new HashMap<>());
         List<String> ended = new ArrayList<>();
         for (String channel : channels) {
             Subscription subscription = mine.remove(channel);
@@ -203,8 +246,7 @@ public final class ChannelHub implements ChangeListener {
         publishDue(Interval.RAW);
         Topic topic = topics.get(subscription.key);
         if (subscription.begun && topic.remove(subscriber)) {
-            topics.remove(subscription.key);
-            due.get(topic.interval()).remove(topic);
+            drop(subscription.key, topic);
         }
     }
 
@@ -239,6 +281,7 @@ public final class ChannelHub implements ChangeListener {
         }
         flushedNs.put(interval, now);
         publishDue(interval);
+        sendSnapshots();
     }
 
     private void publishDue(Interval interval) {

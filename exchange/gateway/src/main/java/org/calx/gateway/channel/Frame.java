@@ -1,6 +1,7 @@
 package org.calx.gateway.channel;
 
 import io.helidon.websocket.WsOpCode;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** A server's WebSocket frame that is a message of its own, ready to be written to any number of connections. */
@@ -52,6 +53,12 @@ public final class Frame {
             frame[1 + lengthBytes - i] = (byte) (length >> i * Byte.SIZE);
         }
         return frame;
+    }
+
+    /** The payload of a server's encoded frame. */
+    public static ByteBuffer payloadOf(byte[] frame) {
+        int lengthBytes = frame[1] <= SHORT ? 0 : frame[1] == TWO_BYTES ? Short.BYTES : Long.BYTES;
+        return ByteBuffer.wrap(frame).position(2 + lengthBytes);
     }
 
     /** Whether it is about the receiver's own account, and so does not wait for other connections' market data. */

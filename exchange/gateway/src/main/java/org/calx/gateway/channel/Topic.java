@@ -1,9 +1,11 @@
 package org.calx.gateway.channel;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.calx.gateway.internal.json.Fields;
@@ -15,6 +17,9 @@ import tools.jackson.databind.JsonNode;
 /** One channel with its subscribers. */
 abstract class Topic {
     private static final ThreadLocal<TextFields> BUFFER = ThreadLocal.withInitial(TextFields::new);
+
+    /** The relays that follow it. */
+    final List<Consumer<byte[]>> relays = new ArrayList<>(0);
 
     private final String channel;
     private final Interval interval;
@@ -102,6 +107,14 @@ abstract class Topic {
         for (Subscriber subscriber : subscribers) {
             subscriber.send(message);
         }
+        for (int i = 0; i < relays.size(); i++) {
+            relays.get(i).accept(message.bytes());
+        }
+    }
+
+    /** A new subscriber's first messages, encoded. Nothing may be pending. */
+    final List<byte[]> snapshot() {
+        return first().stream().map(data -> message(data).bytes()).toList();
     }
 
     /** Adds a subscriber: what is pending is told to the others first, so that its first message fits what follows. */
@@ -115,7 +128,11 @@ abstract class Topic {
     /** Removes a subscriber. @return whether none is left */
     final boolean remove(Subscriber subscriber) {
         subscribers.remove(subscriber);
-        return subscribers.isEmpty();
+        return isUnused();
+    }
+
+    final boolean isUnused() {
+        return subscribers.isEmpty() && relays.isEmpty();
     }
 
     /** A row as it is now, as text. */

@@ -13,9 +13,13 @@ import org.calx.support.internal.limits.TrustLevels;
 final class AccountConnections {
     private record Counted(int accountId, Slots.Slot slot) {}
 
-    private final Map<Class<?>, Slots> byProtocol = new HashMap<>();
+    /** Clients of relays have other places than direct ones. */
+    private record Protocol(Class<?> type, int places) {}
+
+    private final Map<Protocol, Slots> byProtocol = new HashMap<>();
     private final Map<Subscriber, Counted> counted = new HashMap<>();
     private TrustLevels levels;
+    private int countedAfterSweep;
 
     /** Until this is called, nothing is counted. */
     synchronized void limitBy(TrustLevels newLevels) {
@@ -46,6 +50,34 @@ final class AccountConnections {
         if (before != null && before.accountId == accountId) {
             return;
         }
+
+        Slots slots = byProtocol.computeIfAbsent(
+                new Protocol(connection.getClass(), connection.maxConnections()),
+                _ -> new Slots(levels, Limit.CONNECTIONS, connection.maxConnections()));
+        try {
+            counted.put(connection, new Counted(accountId, take(slots, accountId)));
+        } catch (LimitReachedException e) {
+            throw RpcException.accountLimit(e.getMessage());
+        }
+        if (before != null) {
+            before.slot.close();
+        }
+    }
+
+    /** A sweep visits every connection, so it runs only when a place is missing or their number has doubled. */
+    private Slots.Slot take(Slots slots, int accountId) {
+        if (counted.size() > 2 * countedAfterSweep) {
+            sweep();
+        }
+        try {
+            return slots.take(accountId);
+        } catch (LimitReachedException _) {
+            sweep();
+            return slots.take(accountId);
+        }
+    }
+
+    private void sweep() {
         counted.entrySet().removeIf(each -> {
             boolean isClosed = !each.getKey().isOpen();
             if (isClosed) {
@@ -53,15 +85,6 @@ final class AccountConnections {
             }
             return isClosed;
         });
-        Slots slots = byProtocol.computeIfAbsent(
-                connection.getClass(), _ -> new Slots(levels, Limit.CONNECTIONS, connection.maxConnections()));
-        try {
-            counted.put(connection, new Counted(accountId, slots.take(accountId)));
-        } catch (LimitReachedException e) {
-            throw RpcException.accountLimit(e.getMessage());
-        }
-        if (before != null) {
-            before.slot.close();
-        }
+        countedAfterSweep = counted.size();
     }
 }

@@ -63,7 +63,7 @@ record Envelope(JsonNode id, long startUs) {
         return new Answer(write("error", error.toJson()), true, () -> {});
     }
 
-    private String write(String name, JsonNode content) {
+    String write(String name, JsonNode content) {
         return write(name, content, new TextFields(), microTime()).toString();
     }
 

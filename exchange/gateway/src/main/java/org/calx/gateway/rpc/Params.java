@@ -24,6 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Params {
     private static final int MAX_TEXT = 256;
     private static final int MICROS_SCALE = 6;
+    private static final int MIN_HEARTBEAT_SECONDS = 10;
+    private static final int MAX_HEARTBEAT_SECONDS = 3_600;
 
     /** Null if the parameters came as a tree. */
     private final FlatParams scalars;
@@ -38,6 +40,21 @@ public final class Params {
     Params(FlatParams scalars) {
         this.scalars = scalars;
         tree = null;
+    }
+
+    /** The parameters of a JSON-RPC request. */
+    public static Params of(ObjectNode request) {
+        return Request.params(request);
+    }
+
+    /** The {@code interval} of heartbeats. */
+    public int heartbeatSeconds() {
+        long seconds = whole("interval");
+        if (seconds < MIN_HEARTBEAT_SECONDS || seconds > MAX_HEARTBEAT_SECONDS) {
+            throw RpcException.invalid(
+                    "interval", "must be from %d to %d".formatted(MIN_HEARTBEAT_SECONDS, MAX_HEARTBEAT_SECONDS));
+        }
+        return (int) seconds;
     }
 
     private ObjectNode values() {

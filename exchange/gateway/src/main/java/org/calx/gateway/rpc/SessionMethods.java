@@ -18,8 +18,6 @@ import tools.jackson.databind.node.ArrayNode;
 
 /** Signing in and out, heartbeats and subscriptions. */
 final class SessionMethods {
-    private static final int MIN_HEARTBEAT_SECONDS = 10;
-    private static final int MAX_HEARTBEAT_SECONDS = 3_600;
 
     private final RpcContext context;
     private final SignedInConnections signedIn = new SignedInConnections();
@@ -56,7 +54,9 @@ final class SessionMethods {
         methods.addPeriodic(this::endExpired);
         methods.bind("public/auth", this::auth)
                 .bind("private/logout", this::logout)
-                .bind("public/set_heartbeat", this::setHeartbeat)
+                .bind(
+                        "public/set_heartbeat",
+                        call -> heartbeat(call, call.params().heartbeatSeconds()))
                 .bind("public/disable_heartbeat", call -> heartbeat(call, 0))
                 .bind("public/subscribe", call -> subscribe(call, null))
                 .bind("private/subscribe", this::subscribePrivately)
@@ -117,15 +117,6 @@ final class SessionMethods {
         context.guards().end(other.guards(), SessionEnd.DROPPED);
         // A key that rotates itself has its successor's secret only in the answer that is on its way.
         other.connection().closeWhenAnswered(reason);
-    }
-
-    private CompletionStage<JsonNode> setHeartbeat(Call call) {
-        long seconds = call.params().whole("interval");
-        if (seconds < MIN_HEARTBEAT_SECONDS || seconds > MAX_HEARTBEAT_SECONDS) {
-            throw RpcException.invalid(
-                    "interval", "must be from %d to %d".formatted(MIN_HEARTBEAT_SECONDS, MAX_HEARTBEAT_SECONDS));
-        }
-        return heartbeat(call, (int) seconds);
     }
 
     private static CompletionStage<JsonNode> heartbeat(Call call, int seconds) {

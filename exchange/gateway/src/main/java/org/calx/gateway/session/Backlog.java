@@ -92,12 +92,21 @@ final class Backlog {
         return isBlocked;
     }
 
+    long bytes() {
+        return bytes;
+    }
+
     boolean isEmpty() {
         return bytes == 0;
     }
 
     /** Writes up to one buffer. */
     void writeTo(Link link) throws IOException {
+        while (link.takesSingleFrames() && flush(link) && !frames.isEmpty()) {
+            byte[] frame = frames.removeFirst();
+            takenBytes += Frames.length(frame);
+            link.write(ByteBuffer.wrap(frame, 0, Frames.length(frame)));
+        }
         if (flush(link) && !frames.isEmpty()) {
             link.write(gather());
             flush(link);

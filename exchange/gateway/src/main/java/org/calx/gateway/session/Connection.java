@@ -5,15 +5,19 @@ import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.gateway.channel.Frame;
 import org.calx.gateway.channel.Subscriber;
 import org.calx.gateway.guard.Guards;
 import org.calx.gateway.internal.io.Link;
+import org.calx.gateway.internal.io.Receiver;
+import org.calx.gateway.internal.io.SocketLoop;
 import org.calx.gateway.internal.io.Sockets;
-import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.gateway.rpc.Dispatcher;
+import org.calx.gateway.rpc.ErrorCode;
+import org.calx.gateway.rpc.RpcException;
 import org.calx.model.SessionEnd;
 
 /**
@@ -27,13 +31,13 @@ public final class Connection implements Subscriber {
 
     private static final long LIFE_CHECK_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Dispatcher dispatcher;
+    private final Function<Connection, Receiver> receivers;
     private final GatewayLimits limits;
     private final ConnectionCount count;
     private final Shares waiting;
-    private final Guards guards;
+
     private final Consumer<Connection> onEnd;
-    private final ExchangeLoop loop;
+    private final SocketLoop loop;
     private final LifeSigns life;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final Runnable stopTask = this::stopWithLoop;
@@ -42,9 +46,12 @@ public final class Connection implements Subscriber {
     private Link link;
     private Inbound inbound;
     private Outbound outbound;
+    private Backlog backlog;
+    /** Null at a relay, and for a relay's own connection. */
+    private Guards guards;
 
     /** Null until it is open. It is set last, and so publishes the fields above. */
-    private volatile Requests requests;
+    private volatile Receiver receiver;
 
     private volatile boolean isClosing;
     private volatile long goneByNs;
@@ -64,13 +71,30 @@ public final class Connection implements Subscriber {
             Shares waiting,
             Guards guards,
             Consumer<Connection> onEnd) {
-        this.dispatcher = dispatcher;
+        this(
+                new SocketLoop(dispatcher.loop().sockets(), dispatcher.loop()::isCurrentThread),
+                limits,
+                count,
+                waiting,
+                self -> new Requests(dispatcher, limits, self.session, self.inbound, self.outbound),
+                onEnd);
+        this.guards = guards;
+    }
+
+    /** One that gives its input to a receiver, which is made when it opens. Not part of the API. */
+    public Connection(
+            SocketLoop loop,
+            GatewayLimits limits,
+            ConnectionCount count,
+            Shares waiting,
+            Function<Connection, Receiver> receivers,
+            Consumer<Connection> onEnd) {
+        this.loop = loop;
+        this.receivers = receivers;
         this.limits = limits;
         this.count = count;
         this.waiting = waiting;
-        this.guards = guards;
         this.onEnd = onEnd;
-        loop = dispatcher.loop();
         life = new LifeSigns(limits.guardedSilence(), Environment::nanoTime);
     }
 
@@ -99,14 +123,60 @@ public final class Connection implements Subscriber {
         Sockets sockets = loop.sockets();
         link = newLink;
         inbound = new Inbound(sockets, link, this, maxCharacters, early);
-        outbound = new Outbound(
-                sockets, link, new Backlog(limits, waiting, session.address(), sockets.buffers()), new Ending());
-        requests = new Requests(dispatcher, limits, session, inbound, outbound);
+        backlog = new Backlog(limits, waiting, session.address(), sockets.buffers());
+        outbound = new Outbound(sockets, link, backlog, new Ending());
+        receiver = receivers.apply(this);
         if (sockets.addStopTask(stopTask)) {
             loop.post(this::attach);
         } else {
             cut();
         }
+    }
+
+    /** Opens it over a link without a socket, or returns false if there is no place for it. Not part of the API. */
+    public boolean serve(String address, Link remote) {
+        boolean hasPlace = enter(address);
+        if (hasPlace) {
+            open(remote, limits.maxMessageBytes(), new byte[0]);
+        }
+        return hasPlace;
+    }
+
+    /** Queues an encoded frame, ahead of others' market data if it is urgent. Only on the loop's thread. Not part of the API. */
+    public void sendFrame(byte[] frame, boolean isUrgent) {
+        outbound.send(frame, isUrgent);
+    }
+
+    /** Stops or resumes reading. Only on the loop's thread. Not part of the API. */
+    public void holdInput(boolean isHeld) {
+        if (isHeld) {
+            inbound.hold();
+        } else {
+            inbound.resume();
+        }
+    }
+
+    /** The bytes that wait to be written. Only on the loop's thread. */
+    public long queuedBytes() {
+        return backlog.bytes();
+    }
+
+    /** The client's network address. */
+    public String address() {
+        return session.address();
+    }
+
+    /** Whether the client has signed in for amounts in units instead of lots. */
+    public boolean isInUnits() {
+        return receiver.isInUnits();
+    }
+
+    /** Rejects a message that is too long, and closes. */
+    void refuseLength() {
+        RpcException error =
+                new RpcException(ErrorCode.MESSAGE_TOO_LONG, "longer than " + limits.maxMessageBytes() + " characters");
+        outbound.send(Frame.text(Dispatcher.error(error).text()), true);
+        outbound.close(WsCloseCodes.TOO_BIG, "message too long");
     }
 
     /** A close that overtakes the hand-over calls this too, since the link blocks until then. */
@@ -126,8 +196,13 @@ public final class Connection implements Subscriber {
         }
     }
 
+    Receiver receiver() {
+        return receiver;
+    }
+
+    /** Null unless a gateway answers its requests. */
     Requests requests() {
-        return requests;
+        return receiver instanceof Requests own ? own : null;
     }
 
     Outbound outbound() {
@@ -166,7 +241,9 @@ public final class Connection implements Subscriber {
             isClosing = true;
             inbound.stop();
             outbound.release();
-            requests.interrupt();
+            if (requests() != null) {
+                requests().interrupt();
+            }
             end();
             link.close();
             loop.sockets().removeStopTask(stopTask);
@@ -195,21 +272,25 @@ public final class Connection implements Subscriber {
 
     /** The first report of the end counts. */
     private void endGuards(SessionEnd how) {
-        guards.end(session.guards(), how);
+        if (guards == null) {
+            loop.post(() -> receiver.onEnd(how));
+        } else {
+            guards.end(session.guards(), how);
+        }
     }
 
     @Override
     public void send(Frame message) {
-        if (!loop.isCurrentThread()) {
+        if (!loop.isCurrent().getAsBoolean()) {
             loop.post(() -> send(message));
-        } else if (!requests.isEnding()) {
-            requests.sendNotification(message);
+        } else if (!requests().isEnding()) {
+            requests().sendNotification(message);
         }
     }
 
     @Override
     public void holdUpdates() {
-        requests.holdUpdates();
+        requests().holdUpdates();
     }
 
     @Override
@@ -241,9 +322,10 @@ public final class Connection implements Subscriber {
         close(WsCloseCodes.NORMAL_CLOSE, reason);
     }
 
-    private void close(int code, String reason) {
+    /** Closes it with a WebSocket status, after what is queued. One that is still opening is closed once it is open. */
+    public void close(int code, String reason) {
         isClosing = true;
-        if (loop.isCurrentThread()) {
+        if (loop.isCurrent().getAsBoolean() && receiver != null) {
             attach();
             outbound.close(code, reason);
         } else {
@@ -253,7 +335,7 @@ public final class Connection implements Subscriber {
 
     @Override
     public void closeWhenAnswered(String reason) {
-        requests.closeWhenAnswered(reason);
+        requests().closeWhenAnswered(reason);
     }
 
     @Override
@@ -268,7 +350,7 @@ public final class Connection implements Subscriber {
 
     /** Closes the connection because the gateway ends. */
     public void goAway() {
-        if (requests != null) {
+        if (receiver != null) {
             // First, so that no further order is read without its guard.
             isClosing = true;
             goneByNs = Environment.nanoTime() + GRACE_NS;

@@ -51,6 +51,11 @@ public final class FrameReader implements ServerConnection {
                 ? socket.takeOver()
                 : new StreamLink(reader, context.dataWriter());
         connection.open(link, maxCharacters, early);
+        if (connection.requests() == null && context instanceof AcceptedSocket socket) {
+            // The sleeping thread would take most of the memory of a relay's connection.
+            socket.detach();
+            return;
+        }
         try {
             if (isStopping) {
                 thread.interrupt();

@@ -143,12 +143,19 @@ final class Inbound {
             return;
         }
         connection.life().heard();
+        connection.receiver().onFrame();
         switch (frames.kind()) {
             case TEXT, CONTINUATION -> takeText();
             case PING ->
                 connection.outbound().send(Frame.of(WsOpCode.PONG, frames.copyOfPayload()), connection.isSignedIn());
-            case BINARY -> connection.outbound().close(WsCloseCodes.CANNOT_ACCEPT, "text only");
+            case BINARY -> takeBinary();
             default -> {}
+        }
+    }
+
+    private void takeBinary() {
+        if (!frames.isFinal() || !connection.receiver().takeBinary(frames.copyOfPayload())) {
+            connection.outbound().close(WsCloseCodes.CANNOT_ACCEPT, "text only");
         }
     }
 
@@ -158,17 +165,17 @@ final class Inbound {
             throw new WsCloseException("parts of messages in a wrong order", WsCloseCodes.PROTOCOL_ERROR);
         }
         if (isFirst && frames.isFinal() && frames.payloadLength() <= maxCharacters && isAscii()) {
-            connection.requests().take(frames.bytes(), frames.payloadOffset(), frames.payloadLength());
+            connection.receiver().take(frames.bytes(), frames.payloadOffset(), frames.payloadLength());
             return;
         }
         parts = isFirst ? new IncomingText() : parts;
         parts.add(frames.copyOfPayload(), frames.isFinal());
         if (parts.length() > maxCharacters) {
-            connection.requests().refuseLength();
+            connection.refuseLength();
         } else if (frames.isFinal()) {
             byte[] whole = parts.take().getBytes(StandardCharsets.UTF_8);
             parts = null;
-            connection.requests().take(whole, 0, whole.length);
+            connection.receiver().take(whole, 0, whole.length);
         }
     }
 

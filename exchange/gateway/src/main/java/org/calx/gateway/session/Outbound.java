@@ -45,8 +45,12 @@ final class Outbound {
 
     /** @param isUrgent whether it is for this client, rather than market data for many */
     void send(Frame message, boolean isUrgent) {
+        send(message.bytes(), isUrgent);
+    }
+
+    void send(byte[] frame, boolean isUrgent) {
         if (!isClosing) {
-            backlog.add(message.bytes());
+            backlog.add(frame);
             onAdded(isUrgent);
         }
     }

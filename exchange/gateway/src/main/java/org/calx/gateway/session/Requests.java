@@ -8,7 +8,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.calx.gateway.auth.Identity;
 import org.calx.gateway.channel.Frame;
+import org.calx.gateway.internal.io.Receiver;
 import org.calx.gateway.loop.ExchangeLoop;
 import org.calx.gateway.rpc.Answer;
 import org.calx.gateway.rpc.Dispatcher;
@@ -19,7 +21,7 @@ import org.calx.gateway.rpc.RpcException;
  * Begins one WebSocket's requests in their order, and queues their answers. Orders begin on the loop's thread. A request that may block
  * gets a virtual thread, and the next one is not read meanwhile.
  */
-final class Requests {
+final class Requests implements Receiver {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
     /** While a connection stays busy. A backlog that lasts longer is an overload, and its orders are rejected. */
@@ -52,8 +54,8 @@ final class Requests {
         loop = dispatcher.loop();
     }
 
-    /** Takes a message in valid UTF-8, and keeps no reference to the array. */
-    void take(byte[] bytes, int offset, int length) {
+    @Override
+    public void take(byte[] bytes, int offset, int length) {
         if (endReason != null) {
             return;
         }
@@ -198,12 +200,10 @@ final class Requests {
         }
     }
 
-    /** Rejects a message that is too long, and closes. */
-    void refuseLength() {
-        RpcException error =
-                new RpcException(ErrorCode.MESSAGE_TOO_LONG, "longer than " + limits.maxMessageBytes() + " characters");
-        outbound.send(Frame.text(Dispatcher.error(error).text()), true);
-        outbound.close(WsCloseCodes.TOO_BIG, "message too long");
+    @Override
+    public boolean isInUnits() {
+        Identity identity = session.identity();
+        return identity != null && identity.inUnits();
     }
 
     /** Takes no more requests, and closes after the last answer or a second. Any thread may call it. */

@@ -55,6 +55,11 @@ public final class Wire implements AutoCloseable {
         }
     }
 
+    /** The request for a WebSocket. */
+    public static ByteBuffer upgrade() {
+        return ByteBuffer.wrap(UPGRADE);
+    }
+
     /** Signs in with a key whose secret is its id. */
     public void signIn(String key) throws IOException {
         signIn(key, key);

@@ -37,6 +37,7 @@ public final class AcceptedSocket implements ConnectionContext, AutoCloseable {
     private final DataReader reader = DataReader.create(this::nextBytes);
     private final DataWriter writer = new Writer();
 
+    private boolean isDetached;
     /** Null once it is taken over. */
     private ByteBuffer input = ByteBuffer.allocate(READ_BYTES);
 
@@ -70,6 +71,16 @@ public final class AcceptedSocket implements ConnectionContext, AutoCloseable {
     public Link takeOver() {
         input = null;
         return link;
+    }
+
+    /** Leaves it to the loop to close the socket, so that the accepting thread can end. */
+    public void detach() {
+        isDetached = true;
+    }
+
+    /** Whether the socket outlives the accepting thread. */
+    public boolean isDetached() {
+        return isDetached;
     }
 
     /** Null at the end. */

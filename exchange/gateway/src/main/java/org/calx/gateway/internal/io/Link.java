@@ -23,7 +23,12 @@ public interface Link {
     boolean hasUnread();
 
     /** Sets whether input is reported. */
-    void watchInput(boolean isWatched);
+    default void watchInput(boolean isWatched) {}
+
+    /** Whether each write must be exactly one WebSocket frame. */
+    default boolean takesSingleFrames() {
+        return false;
+    }
 
     /** Takes all the bytes, and keeps those that the network does not take. Nothing may be kept from earlier. */
     void write(ByteBuffer source) throws IOException;
@@ -42,5 +47,5 @@ public interface Link {
     void close();
 
     /** Blocks the thread that accepted the connection until {@link #close}. */
-    void awaitClosed() throws InterruptedException;
+    default void awaitClosed() throws InterruptedException {}
 }

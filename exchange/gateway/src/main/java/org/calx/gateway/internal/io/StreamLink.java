@@ -61,9 +61,6 @@ public final class StreamLink implements Link {
     }
 
     @Override
-    public void watchInput(boolean isWatched) {}
-
-    @Override
     public void write(ByteBuffer source) {
         byte[] bytes = new byte[source.remaining()];
         source.get(bytes);

@@ -204,11 +204,12 @@ public final class WebPort implements GatewayPort {
 
         @Override
         public void run() {
-            try (channel;
-                    AcceptedSocket socket = new AcceptedSocket(channel, engine(), listener, router)) {
+            boolean isDetached = false;
+            try (AcceptedSocket socket = new AcceptedSocket(channel, engine(), listener, router)) {
                 socket.handshake();
                 connection = door.connection(socket);
                 connection.handle(unlimited);
+                isDetached = socket.isDetached();
             } catch (IOException
                     | UncheckedIOException
                     | InterruptedException
@@ -219,6 +220,9 @@ public final class WebPort implements GatewayPort {
                 LOG.log(System.Logger.Level.WARNING, "a connection failed", e);
             } finally {
                 clients.remove(this);
+                if (!isDetached) {
+                    CloseHelper.quietClose(channel);
+                }
             }
         }
 

@@ -1,0 +1,76 @@
+package org.calx.gateway.internal.fanout;
+
+import io.helidon.http.HeaderNames;
+import io.helidon.http.Status;
+import io.helidon.webserver.http.ServerRequest;
+import io.helidon.webserver.http.ServerResponse;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.regex.Pattern;
+
+/** Passes a relay's HTTP requests upstream: the page, calls and bulk data. */
+final class HttpProxy {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    /** The headers that each hop sets itself. */
+    private static final Pattern OWN_HEADERS = Pattern.compile(
+            "(?i)connection|keep-alive|upgrade|expect|host|te|http2-settings|content-length|(accept|transfer)-encoding|x-forwarded-for");
+
+    private HttpProxy() {}
+
+    static void pass(Upstream upstream, String address, ServerRequest request, ServerResponse response)
+            throws IOException, InterruptedException {
+        HttpResponse<InputStream> answer;
+        try {
+            answer =
+                    upstream.http.send(copy(request, upstream.url, address), HttpResponse.BodyHandlers.ofInputStream());
+        } catch (IllegalArgumentException _) {
+            response.status(Status.BAD_REQUEST_400).send("the URL or a header is malformed\n");
+            return;
+        } catch (IOException _) {
+            response.status(Status.BAD_GATEWAY_502)
+                    .send("no answer from the gateway; a command may have taken effect\n");
+            return;
+        }
+        response.status(answer.statusCode());
+        answer.headers().map().forEach((name, values) -> {
+            if (!OWN_HEADERS.matcher(name).matches()) {
+                response.header(HeaderNames.create(name), values.toArray(String[]::new));
+            }
+        });
+        try (InputStream body = answer.body()) {
+            byte[] start = body.readNBytes(Packet.WINDOW_BYTES);
+            if (start.length < Packet.WINDOW_BYTES) {
+                response.send(start);
+                return;
+            }
+            answer.headers().firstValueAsLong("content-length").ifPresent(response::contentLength);
+            // Left open after a failure, so that a part of an answer does not look complete.
+            OutputStream out = response.outputStream();
+            out.write(start);
+            body.transferTo(out);
+            out.close();
+        }
+    }
+
+    private static HttpRequest copy(ServerRequest request, URI upstream, String address) {
+        String query = request.prologue().query().rawValue();
+        String path = request.prologue().uriPath().rawPath().replaceFirst("^/?", "/");
+        HttpRequest.Builder copy =
+                HttpRequest.newBuilder(URI.create(upstream + path + (query.isEmpty() ? "" : "?" + query)));
+        request.headers().stream()
+                .filter(header -> !OWN_HEADERS.matcher(header.name()).matches())
+                .forEach(header -> copy.header(header.name(), header.values()));
+        long bytes = request.headers().contentLength().orElse(0);
+        HttpRequest.BodyPublisher body = request.content().hasEntity()
+                ? BodyPublishers.ofInputStream(request.content()::inputStream)
+                : BodyPublishers.noBody();
+        copy.method(request.prologue().method().text(), bytes > 0 ? BodyPublishers.fromPublisher(body, bytes) : body);
+        return copy.header("X-Forwarded-For", address).timeout(TIMEOUT).build();
+    }
+}
