@@ -243,8 +243,8 @@ class RelayTest {
         AtomicInteger bids = new AtomicInteger();
         keep(sdk.watchBook(SYMBOL, book -> bids.set(book.bids().size())));
         Poll.until("the book is there", () -> bids.get() > 0);
-int before = bids.get();
-sdk.buyLimit(SYMBOL, 1, new BigDecimal("2.5"));
+        int before = bids.get();
+        sdk.buyLimit(SYMBOL, 1, new BigDecimal("2.5"));
 
         assertThat(sdk.openOrders()).hasSize(1);
         Poll.until("the book has the order", () -> bids.get() == before + 1);

@@ -85,7 +85,12 @@ final class RelayClient implements Receiver {
                 forward(WsOpCode.TEXT, text);
             }
         } catch (RpcException e) {
-            answer(request, "error", e.toJson());
+            if (e.code() == ErrorCode.INVALID_PARAMS.code()) {
+                // The gateway rejects it too, perhaps for a reason that comes first.
+                askGateway(request, true, UnaryOperator.identity());
+            } else {
+                answer(request, "error", e.toJson());
+            }
         }
     }
 
