@@ -28,7 +28,7 @@ export interface Loan {
   loan: { outstanding: number; arrears: number };
   line: { outstanding: number; arrears: number };
   covenants: {
-    covenant: { ratio: 'dscr' | 'ltv' | 'hedge'; limit: number };
+    covenant: { ratio: 'dscr' | 'ltv' | 'hedge' | 'proved'; limit: number };
     state: Word;
     value?: number;
     cure_by_s?: number;

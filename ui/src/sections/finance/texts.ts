@@ -322,6 +322,7 @@ const BOTH = {
   maxLtv: ['Max loan-to-value, % (optional)', '最高贷款价值比（%，可选）'],
   ltv: ['Loan-to-value', '贷款价值比'],
   dscr: ['Debt service cover', '偿债覆盖率'],
+  proved: ['Share of proved GPUs', '已证明 GPU 占比'],
   hedge: ['Hedge ratio', '套保比例'],
   limit: ['Limit', '限值'],
   now: ['Last test', '最近测试值'],

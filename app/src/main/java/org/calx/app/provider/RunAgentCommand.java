@@ -2,6 +2,7 @@ package org.calx.app.provider;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
@@ -48,16 +49,8 @@ public final class RunAgentCommand implements Callable<Integer> {
             description = "Run each job and login on a kernel of its own, with gVisor's runsc. The choice is kept.")
     private Boolean ownKernel;
 
-    @Option(
-            names = "--vm",
-            negatable = true,
-            description = "Run each job and login in a virtual machine, with QEMU and KVM. The choice is kept.")
-    private Boolean vm;
-
-    @Option(
-            names = "--allow-emulation",
-            description = "With --vm, for tests only: emulate the machines if this host has no KVM.")
-    private boolean allowEmulation;
+    @Mixin
+    private VmOption vm;
 
     @Override
     public Integer call() {
@@ -65,15 +58,10 @@ public final class RunAgentCommand implements Callable<Integer> {
         if (!outbound && !blocked.isEmpty()) {
             throw new UserError(ExitCode.USAGE, "--block needs --outbound; without that, jobs reach no network");
         }
-        if (allowEmulation && !Boolean.TRUE.equals(vm)) {
-            throw new UserError(ExitCode.USAGE, "--allow-emulation needs --vm");
-        }
+        Optional<Mode> mode = vm.mode();
         RunningAgent agent = options.with(whole -> {
             Provider provider = gpus.applyTo(whole);
-            if (vm != null) {
-                Mode mode = allowEmulation ? Mode.KVM_OR_EMULATION : Mode.KVM;
-                provider.setVirtualMachines(vm ? mode : Mode.OFF);
-            }
+            mode.ifPresent(provider::setVirtualMachines);
             if (ownKernel != null) {
                 provider.setOwnKernel(ownKernel, outbound);
             }

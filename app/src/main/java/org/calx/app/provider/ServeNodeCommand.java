@@ -33,6 +33,12 @@ final class ServeNodeCommand implements Runnable {
     @Option(names = "--cores", paramLabel = "N", description = "Sell this many cores instead of the GPUs.")
     private int cores;
 
+    @Option(names = "--roce", description = "Give jobs on whole servers the RoCE adapters too.")
+    private boolean hasRoce;
+
+    @Mixin
+    private VmOption vm;
+
     @Override
     public void run() {
         if (cores < 0) {
@@ -41,7 +47,13 @@ final class ServeNodeCommand implements Runnable {
         options.with(provider -> {
             gradeImage
                     .applyTo(provider)
-                    .serve(cores, address, key.toAbsolutePath(), () -> System.out.println("serving at " + address));
+                    .serve(
+                            cores,
+                            address,
+                            key.toAbsolutePath(),
+                            vm.mode().orElse(null),
+                            hasRoce,
+                            () -> System.out.println("serving at " + address));
             return null;
         });
     }

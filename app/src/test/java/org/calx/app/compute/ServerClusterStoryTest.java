@@ -34,6 +34,6 @@ class ServerClusterStoryTest {
                 "");
 
         assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
-        assertThat(result.text()).contains("the weights fit", "nothing is left");
+        assertThat(result.text()).contains("the weights fit", "nothing is left", "passed a challenge");
     }
 }

@@ -27,6 +27,11 @@ class VirtualMachineStoryTest {
         assertThat(play("systemd-host.sh")).contains("outlives the unit", "work on cgroup v2");
     }
 
+    @Test
+    void aJobInTwoGuestsExchangesDataByRdmaVerbs() {
+        assertThat(play("guest-cluster.sh")).contains("exchanged data by RDMA", "more files than");
+    }
+
     private static String play(String name) {
         Tools tools = new Tools(System.getenv(), Duration.ofHours(1));
         assumeTrue(Machine.isRoot() && tools.find("apt-get").isPresent(), "needs root on Debian");

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.calx.finance.api.Collateral.MachineState;
+import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.credit.Machines;
 import org.calx.finance.internal.service.FinanceService;
@@ -45,7 +46,7 @@ class AttestedTitlesTest extends VenueTestBase {
         Machines.Node node = new Machines.Node(
                 1, BORROWER, "H100", true, MachineState.WORKING, "A", venue.nowS, Long.MAX_VALUE, titled());
         for (int failures = 1; failures <= 3; failures++) {
-            LastChallenge last = new LastChallenge(0, 8, venue.nowS + failures, failures > 1);
+            LastChallenge last = new LastChallenge(0, 8, venue.nowS + failures, failures > 1, false);
             ((FinanceService) venue.finance.service).transact(books -> {
                 new Machines(books, List.of(node)).followChallenges(Map.of(1L, last));
                 return null;
@@ -59,6 +60,24 @@ class AttestedTitlesTest extends VenueTestBase {
                             .asInt())
                     .isEqualTo(8);
         }
+    }
+
+    @Test
+    void aLenderCanRequireAProofWhichThenCuresTheBreach() {
+        venue.enrol(1);
+        long id = venue.lend("'covenants': [{'ratio': 'proved', 'limit': 1, 'first_month': 0}]");
+        venue.isGridReachable = false;
+        assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.BREACHED);
+
+        Machines.Node node = new Machines.Node(
+                1, BORROWER, "H100", true, MachineState.WORKING, "A", venue.nowS, Long.MAX_VALUE, titled());
+        ((FinanceService) venue.finance.service).transact(books -> {
+            new Machines(books, List.of(node))
+                    .followChallenges(Map.of(1L, new LastChallenge(8, 0, venue.nowS, false, true)));
+            return null;
+        });
+        venue.minute();
+        assertThat(venue.loan(id).covenants().getFirst().state()).isEqualTo(CovenantState.MET);
     }
 
     @Test

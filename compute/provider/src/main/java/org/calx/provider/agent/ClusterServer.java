@@ -24,6 +24,8 @@ import org.calx.provider.grade.Measurement;
 import org.calx.provider.internal.cluster.ClusterSettings;
 import org.calx.provider.internal.cluster.ServerHardware;
 import org.calx.provider.internal.cluster.ServerListener;
+import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.telemetry.Report;
 import org.calx.provider.telemetry.ToolOutput;
 
@@ -32,6 +34,9 @@ final class ClusterServer implements ServerHardware {
     /** The features of a single machine that work through a head. */
     private static final Set<String> SERVED =
             Set.of(Syncing.FILES, Syncing.RANKS, Syncing.S3, Syncing.VOLUMES, Syncing.IMAGE, Benchmark.IMAGE_FEATURE);
+
+    /** The features of guests. One boots when they are turned on, and in each trial job of the head. */
+    private static final Set<String> OF_GUESTS = Set.of(Syncing.VM, Syncing.OWN_KERNEL, Hypervisor.EMULATED_FEATURE);
 
     private final Tools tools;
     private final Path folder;
@@ -49,10 +54,10 @@ final class ClusterServer implements ServerHardware {
         probe = new LocalProbe(tools, folder, cores > 0);
     }
 
-    /** Checks the machine, and then serves until the process ends. */
-    void serve(String address, Path keyFile, Runnable onReady) {
+    /** Checks the machine, and then serves until the process ends. A null {@code vm} keeps the last choice. */
+    void serve(String address, Path keyFile, Hypervisor.Mode vm, boolean hasRoce, Runnable onReady) {
         InetSocketAddress socket = ClusterSettings.address(address);
-        if (Disk.exists(Membership.file(folder))) {
+        if (Disk.exists(Membership.file(folder)) || Disk.exists(ClusterSettings.file(folder))) {
             throw new UserError(
                     ExitCode.CONFLICT, folder + " has joined a venue itself; give the server another --dir");
         }
@@ -65,15 +70,25 @@ final class ClusterServer implements ServerHardware {
                 "it lacks " + missing,
                 "ip, bridge and perl",
                 "apt-get install iproute2 perl-base")));
-        Provider.require(engine.checks());
+
         try (FileChannel _ = RunningAgent.lock(Disk.folder(folder, "rwx------"))) {
+            if (vm != null) {
+                new KernelChoice(tools, folder).set(site, vm);
+            }
+            if (hasRoce && new Hypervisor(tools, folder).isOn()) {
+                throw new UserError(ExitCode.USAGE, "--roce needs --no-vm, because guests get no adapters");
+            }
+            new RdmaAdapters(tools, folder).allowRoce(hasRoce);
+            Provider.require(engine.checks());
             new DiskQuota(tools, folder).save();
             if (engine.held().isEmpty()) {
                 new Proofs(tools, site.trialEngine(tools, folder), folder).run(SERVED::contains);
             }
+            features.addAll(OF_GUESTS);
             features.retainAll(engine.features());
             features.removeAll(Proofs.failures(folder).keySet());
-            new ServerListener(engine, this, folder).serve(socket, keyFile, onReady);
+            new ServerListener(engine, this, new LocalProver(tools, folder, site, (LocalEngine) engine), folder)
+                    .serve(socket, keyFile, onReady);
         } catch (IOException e) {
             throw new ToolException("serve at " + address, e);
         }

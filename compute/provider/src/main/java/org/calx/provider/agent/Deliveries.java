@@ -13,6 +13,7 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
+import org.calx.provider.engine.local.LocalEngine;
 
 /** Finds the leases that the engine does not deliver. Their time is metered as nothing, and their buyers get the reason. */
 record Deliveries(Engine engine, Journal journal, Holdings holdings) {
@@ -54,6 +55,13 @@ record Deliveries(Engine engine, Journal journal, Holdings holdings) {
             return false;
         }
         if (lease.metering() == Metering.JOB) {
+            return true;
+        }
+        if (engine instanceof LocalEngine
+                && engine.usedByLogins().contains(lease.leaseId())
+                && engine.features().contains(Syncing.VM)) {
+            // The tenant works in a guest that has booted with the lease's GPUs. A trial would end it.
+            pass(delivery, lease);
             return true;
         }
         if (delivery.trialS == 0) {

@@ -41,8 +41,7 @@ record KernelChoice(Tools tools, Path folder) {
         }
     }
 
-    void set(Hypervisor.Mode mode) {
-        Site site = Membership.load(folder).site();
+    void set(Site site, Hypervisor.Mode mode) {
         Hypervisor hypervisor = new Hypervisor(tools, folder);
         Hypervisor.Mode before = hypervisor.mode();
         if (before == mode) {
@@ -63,6 +62,10 @@ record KernelChoice(Tools tools, Path folder) {
     }
 
     private void requireIdleMachine(Site site, String option) {
+        if ("servers".equals(site.engineName(folder))) {
+            throw new UserError(
+                    ExitCode.USAGE, "a head takes no " + option + "; pass --vm to calx provider serve on each server");
+        }
         if (!"local".equals(site.engineName(folder)) || !Machine.isRoot()) {
             throw new UserError(ExitCode.USAGE, option + " needs --engine local and root");
         }

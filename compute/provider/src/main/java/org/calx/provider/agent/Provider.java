@@ -215,8 +215,8 @@ public record Provider(Tools tools, Path folder) {
     }
 
     /** Runs this machine as a server of a cluster, until the process ends. Internal: not a supported API. */
-    public void serve(int cores, String address, Path keyFile, Runnable onReady) {
-        new ClusterServer(tools, folder, cores).serve(address, keyFile, onReady);
+    public void serve(int cores, String address, Path keyFile, Hypervisor.Mode vm, boolean hasRoce, Runnable onReady) {
+        new ClusterServer(tools, folder, cores).serve(address, keyFile, vm, hasRoce, onReady);
     }
 
     /**
@@ -239,7 +239,7 @@ public record Provider(Tools tools, Path folder) {
 
     /** Sets whether the next agent runs tenants in virtual machines, after a trial. Internal: not a supported API. */
     public void setVirtualMachines(Hypervisor.Mode mode) {
-        new KernelChoice(tools, folder).set(mode);
+        new KernelChoice(tools, folder).set(Membership.load(folder).site(), mode);
     }
 
     /** Why each feature that the engine has is not offered. */

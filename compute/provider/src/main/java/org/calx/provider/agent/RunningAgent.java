@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -20,6 +21,7 @@ import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.DriverRoot;
+import org.calx.provider.internal.challenge.Prover;
 import org.calx.provider.internal.cluster.ClusterEngine;
 
 /** An agent on its own thread. A lock keeps a second one out of its folder. */
@@ -81,8 +83,10 @@ public final class RunningAgent implements AutoCloseable {
                 agent.nodes().heartbeats().start(link, membership.joined().heartbeatS());
         // An agent that vacates, such as the demo's, is a guest on a machine with other work.
         if (!vacate && engine instanceof LocalEngine local) {
-            responder = Optional.of(new ChallengeResponder(link, provider.tools(), folder, site, local));
-            responder.get().start();
+            Prover prover = new LocalProver(provider.tools(), folder, site, local);
+            responder = Optional.of(new ChallengeResponder(link, Map.of(LocalEngine.NODE, prover)));
+        } else if (engine instanceof ClusterEngine cluster) {
+            responder = Optional.of(new ChallengeResponder(link, cluster.provers()));
         }
         try (agent;
                 proofs;
@@ -137,6 +141,7 @@ public final class RunningAgent implements AutoCloseable {
             }
             synchronized (engineLock) {
                 agent.cycle();
+                responder.ifPresent(ChallengeResponder::start);
                 responder.ifPresent(each -> each.follow(agent.nodes()));
                 relay.follow(agent.reachable());
             }

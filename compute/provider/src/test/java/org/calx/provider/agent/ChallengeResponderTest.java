@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.calx.grid.api.Renting.Demand;
@@ -30,32 +31,26 @@ import org.calx.testkit.process.Poll;
 import org.junit.jupiter.api.Test;
 
 class ChallengeResponderTest extends AgentTestBase {
-    private static final Duration MAX_WORK = Duration.ofSeconds(Challenging.MAX_WORK_S);
 
     private ChallengeResponder responder;
 
     @Test
     void anIdleCoreAnswers() {
-        CompletableFuture<Void> work = challenge(0.000_01, MAX_WORK);
+        CompletableFuture<Void> work = challenge(0.000_01, Challenging.MAX_WORK_S);
 
-        await(() -> work.isCompletedExceptionally() || result().isPresent());
-
-        work.join();
+        finish(work);
+        await(() -> result().isPresent());
         assertThat(result()).contains(new ChallengeResult(1, 0, now.getEpochSecond()));
     }
 
     @Test
     void aTenantStopsAChallengeWhichThenIsNoFailure() {
-        CompletableFuture<Void> work = challenge(1, MAX_WORK);
+        CompletableFuture<Void> work = challenge(1, Challenging.MAX_WORK_S);
         long sentS = now.getEpochSecond();
 
         buyer.call(
                 "rent", new Rent("again", Demand.of(Enrolment.CPU, 1, BigDecimal.ONE, Tier.STANDARD)), LeaseView.class);
-        await(() -> {
-            responder.follow(agent.nodes());
-            return work.isDone();
-        });
-        work.join();
+        finish(work);
         now = now.plusSeconds(600);
         work();
 
@@ -64,7 +59,7 @@ class ChallengeResponderTest extends AgentTestBase {
 
     @Test
     void anHonestCoreThatRunsOutOfTimeDoesNotFail() {
-        challenge(1, Duration.ZERO).join();
+        finish(challenge(1, 0));
         long sentS = now.getEpochSecond();
         now = now.plusSeconds(600);
         work();
@@ -81,7 +76,7 @@ class ChallengeResponderTest extends AgentTestBase {
                 CompletableFuture.runAsync(() -> forTwoCores.solve(core, false), Thread.ofPlatform()::start);
         try {
             Poll.until("two solvers share the core", () -> SharedCores.existAmong(core));
-            challenge(1, Duration.ZERO).join();
+            finish(challenge(1, 0));
         } finally {
             stop.complete(true);
             other.join();
@@ -90,19 +85,29 @@ class ChallengeResponderTest extends AgentTestBase {
         assertThat(result()).contains(new ChallengeResult(0, 1, now.getEpochSecond()));
     }
 
+    private void finish(CompletableFuture<Void> work) {
+        await(() -> {
+            responder.follow(agent.nodes());
+            return work.isDone();
+        });
+        work.join();
+    }
+
     /** Frees the core, grades it at this speed, and starts its challenge. */
-    private CompletableFuture<Void> challenge(double tflops, Duration maxWork) {
+    private CompletableFuture<Void> challenge(double tflops, long maxWorkS) {
         buyer.call("release", new LeaseId(lease.leaseId()), LeaseView.class);
         await(agent::isIdle);
         Disk.save(folder.resolve("local/grade.json"), new Measurement(tflops, 12, null, now.getEpochSecond()));
         agent.nodes().forgetInventory();
         cycle();
-        responder = new ChallengeResponder(link, Tools.system(), folder, Site.local(1), (LocalEngine) engine);
-        responder.respond();
+        responder = new ChallengeResponder(
+                link,
+                Map.of(LocalEngine.NODE, new LocalProver(Tools.system(), folder, Site.local(1), (LocalEngine) engine)));
+        responder.respond(LocalEngine.NODE, 0);
         now = now.plus(Duration.ofHours(8));
         cycle();
-        CompletableFuture<Void> work =
-                CompletableFuture.runAsync(() -> responder.respond(maxWork), Thread.ofPlatform()::start);
+        CompletableFuture<Void> work = CompletableFuture.runAsync(
+                () -> responder.respond(LocalEngine.NODE, maxWorkS), Thread.ofPlatform()::start);
         Poll.until("the challenge has arrived", () -> responder.isBusy() || work.isDone());
         responder.follow(agent.nodes());
         return work;
@@ -111,7 +116,7 @@ class ChallengeResponderTest extends AgentTestBase {
     /** The venue judges an answer at the next poll, since its clock stands still. */
     private Optional<ChallengeResult> result() {
         if (!responder.isBusy()) {
-            responder.respond();
+            responder.respond(LocalEngine.NODE, 0);
         }
         return as(Caller.account(SELLER, "key"))
                 .call("private/grid.get_cluster_offer", new ClusterId(link.clusterId()), ClusterOffer.class)

@@ -102,6 +102,26 @@ class PassthroughTest {
         assertThat(vfio.claimed()).as("the next guest's claim").containsExactly(GPU);
     }
 
+    @Test
+    void aGpuThatIsOpenStaysWithItsDriverAndAnUnbindThatHangsIsAbandoned() {
+        Vfio vfio = new Vfio(tools);
+        String script = vfio.claim(List.of(GPU), "first", folder.resolve("guest"), 0);
+        Path device = folder.resolve("sys/bus/pci/devices/" + GPU);
+        String open = "exec 7<" + folder.resolve("dev/nvidia0") + "\n";
+
+        assertThat(tools.attempt(List.of("sh", "-c", open + script, "sh", "detach", "2"), "")
+                        .text())
+                .contains(GPU + " cannot change its driver");
+        assertThat(device.resolve("driver_override")).doesNotExist();
+
+        inFolder("mkfifo " + device.resolve("driver/unbind"));
+        assertThat(tools.attempt(List.of("sh", "-c", script, "sh", "detach", "1"), "")
+                        .status())
+                .isOne();
+        tools.run("sh", "-c", script, "sh", "restore", "1");
+        assertThat(vfio.claimed()).isEmpty();
+    }
+
     private LocalEngine engine() {
         return new LocalEngine(tools, folder.resolve("leases"), Machine.detect(tools, 0));
     }

@@ -49,7 +49,9 @@ public interface Lending {
         /** Net debt divided by the collateral's value; must not be above the limit. */
         LTV,
         /** Lots hedged divided by the lots required; must not be below the limit. */
-        HEDGE
+        HEDGE,
+        /** Pledged GPUs that challenges have recently proved, divided by all; must not be below the limit. */
+        PROVED
     }
 
     /** What follows a breach that is not cured in time. */

@@ -166,7 +166,7 @@ public record Covenants(Books books, Facility loan) {
                             loanToValue(reserveMicros)
                                     .filter(ratio -> ratio <= covenant.limit().doubleValue())
                                     .isPresent();
-                        case HEDGE -> true;
+                        case HEDGE, PROVED -> true;
                     };
         });
     }
@@ -182,7 +182,16 @@ public record Covenants(Books books, Facility loan) {
             case DSCR -> cover(covenant.windowMonths());
             case HEDGE -> new Hedge(books, loan).ratio();
             case LTV -> loanToValue(0);
+            case PROVED -> Optional.of((double) provedGpus() / Math.max(1, loan.gpus));
         };
+    }
+
+    private long provedGpus() {
+        return new Titles(books)
+                .pledgedTo(loan).stream()
+                        .filter(title -> title.challenge != null && title.challenge.isProved())
+                        .mapToLong(Title::gpus)
+                        .sum();
     }
 
     private Optional<Double> loanToValue(long releasedMicros) {

@@ -87,16 +87,23 @@ public final class Machines {
     public void followChallenges(Map<Long, LastChallenge> byNode) {
         for (Title title : titles) {
             boolean hadLostGrade = title.challenge != null && title.challenge.hasLostGrade();
+            boolean isProved = title.uuids.stream()
+                    .map(nodeOf::get)
+                    .allMatch(node -> node != null
+                            && isHome(title, node)
+                            && byNode.containsKey(node.id)
+                            && byNode.get(node.id).isProved());
             title.challenge = title.uuids.stream()
                     .map(nodeOf::get)
                     .filter(node -> node != null && isHome(title, node) && byNode.containsKey(node.id))
                     .distinct()
-                    .map(node -> share(title, node, byNode.get(node.id)))
+                    .map(node -> share(title, node, byNode.get(node.id), isProved))
                     .reduce((one, other) -> new LastChallenge(
                             one.provedUnits() + other.provedUnits(),
                             one.failedUnits() + other.failedUnits(),
                             Math.min(one.timeS(), other.timeS()),
-                            one.hasLostGrade() || other.hasLostGrade()))
+                            one.hasLostGrade() || other.hasLostGrade(),
+                            isProved))
                     .orElse(null);
             if (!hadLostGrade && title.challenge != null && title.challenge.hasLostGrade()) {
                 books.find(Facility.class, title.loanId)
@@ -106,10 +113,11 @@ public final class Machines {
     }
 
     /** A challenge does not show which GPUs answered, so a title gets the worst share of its node's result. */
-    private static LastChallenge share(Title title, Node node, LastChallenge result) {
+    private static LastChallenge share(Title title, Node node, LastChallenge result, boolean isProved) {
         int own = (int) node.uuids.stream().filter(title.uuids::contains).count();
         int proved = Math.clamp(result.provedUnits() - (node.uuids.size() - own), 0, own);
-        return new LastChallenge(proved, Math.min(own, result.failedUnits()), result.timeS(), result.hasLostGrade());
+        return new LastChallenge(
+                proved, Math.min(own, result.failedUnits()), result.timeS(), result.hasLostGrade(), isProved);
     }
 
     /**

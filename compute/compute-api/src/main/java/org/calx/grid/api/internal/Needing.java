@@ -15,7 +15,7 @@ public final class Needing {
     public static final int MAX_NEEDS = 12;
 
     static final String NEEDS =
-            "What the machines must have, such as `network`, `own-kernel`, `vm`, `cuda>=12.8`, `driver>=570`, `gpu=hopper` or `processor=arm64`.";
+            "What the machines must have, such as `network`, `own-kernel`, `vm`, `proved`, `cuda>=12.8`, `gpu=hopper` or `processor=arm64`.";
 
     private Needing() {}
 

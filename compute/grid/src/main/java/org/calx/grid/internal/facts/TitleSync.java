@@ -55,7 +55,11 @@ public record TitleSync(Transactions transactions, GridClock clock, Bookings boo
                 Optional.of(node.proofs.attested(clock.realS())),
                 Optional.ofNullable(node.proofs.lastChallenge)
                         .map(last -> new LastChallenge(
-                                last.provedUnits(), last.failedUnits(), last.timeS(), node.proofs.hasLostGrade)));
+                                last.provedUnits(),
+                                last.failedUnits(),
+                                last.timeS(),
+                                node.proofs.hasLostGrade,
+                                node.proofs.isProved(node.spec))));
     }
 
     private void setOwners(List<NodeOwner> owners) {

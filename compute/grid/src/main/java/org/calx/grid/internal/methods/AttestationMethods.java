@@ -78,7 +78,7 @@ record AttestationMethods(GridService service, ServiceMethods<Grid> methods, Gpu
                                 PUBLIC,
                                 "Reports a node's software versions, and returns its open challenge.",
                                 new Challenging.PollChallenge(HEX, "gpu-07", Map.of("runc", "1.2.8")),
-                                new Challenging.OpenChallenge(Optional.empty(), 0))
+                                new Challenging.OpenChallenge(Optional.empty(), 0, List.of()))
                         .errors(NOT_AUTHORISED, NOT_FOUND),
                 (_, poll) -> service.challenges.poll(node(poll.secret(), poll.node()), poll.versions()));
         methods.inMemory(

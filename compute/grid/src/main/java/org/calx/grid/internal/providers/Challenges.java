@@ -25,6 +25,8 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Table;
 import org.calx.service.method.ApiException;
+import org.calx.table.internal.Accelerator;
+import org.calx.table.internal.Accelerators;
 
 /**
  * Challenges all of a provider's idle devices at once, and judges the answers. Times are real, and a restart drops open challenges.
@@ -41,7 +43,10 @@ public final class Challenges {
     private static final long MIN_PAUSE_S = Duration.ofHours(3).toSeconds();
 
     private static final long MAX_PAUSE_S = Duration.ofHours(8).toSeconds();
-    private static final int FAILURES_TO_LOSE_GRADE = 2;
+
+    /** How long a pass or a failure counts. */
+    private static final long RESULT_LIFE_S = Duration.ofDays(7).toSeconds();
+
     private static final int MAX_VERSION_CHARS = 100;
 
     /** JSON carries no larger number exactly. */
@@ -51,6 +56,9 @@ public final class Challenges {
     private static final double MAX_CORE_TFLOPS = 1;
     private static final double MAX_GPU_TFLOPS = 10_000;
     private static final long MAX_GPU_MIB = 512 << 10;
+
+    /** The share of its model's speed that a GPU of class B has. */
+    private static final double MIN_MODEL_SHARE = 0.6;
 
     private final Transactions transactions;
     private final GridClock clock;
@@ -73,6 +81,7 @@ public final class Challenges {
 
     private static final class Challenge {
         MatrixProduct product;
+        Enrolment.NodeSpec spec;
         int accountId;
         long leaseId;
         long sentS;
@@ -111,7 +120,12 @@ public final class Challenges {
         }
         Optional<Challenge> open = Optional.ofNullable(openByNode.get(node.id));
         return new Challenging.OpenChallenge(
-                open.map(each -> each.product), open.map(each -> each.leaseId).orElse(0L));
+                open.map(each -> each.product),
+                open.map(each -> each.leaseId).orElse(0L),
+                node.cluster.nodes.values().stream()
+                        .filter(other -> openByNode.containsKey(other.id))
+                        .map(other -> other.spec.name())
+                        .toList());
     }
 
     /** Takes a node's commitment, and draws the rows that it must open. */
@@ -188,13 +202,29 @@ public final class Challenges {
                 round.setValue(nextRoundS());
                 nodes.open().stream()
                         .filter(node -> node.accountId == accountId)
-                        .forEach(node -> send(node, 0));
+                        .toList()
+                        .forEach(this::startRound);
             }
         }
     }
 
-    /** Brings a node's grade in line with the operator's rules, which may have changed. */
+    /** A node that needs repair cannot answer, so it loses its proof as a silent one does. */
+    private void startRound(Node node) {
+        if (node.unusableGpus() == 0 && !node.hasMaintenance(clock.nowS(), clock.nowS() + COMMIT_S)) {
+            send(node, 0);
+        } else if (node.proofs.lastChallenge != null) {
+            change(node, () -> {
+                node.proofs.capacity = null;
+                node.proofs.lastChallenge = new ChallengeResult(0, 0, clock.realS());
+            });
+        }
+    }
+
+    /** Ends a node's proof if it has expired, and applies the operator's rules, which may have changed. */
     public void applyRules(Node node) {
+        if (node.proofs.capacity != null && clock.realS() - node.proofs.capacity.timeS() >= RESULT_LIFE_S) {
+            change(node, () -> node.proofs.capacity = null);
+        }
         Map<String, String> missing = rules.missingPatches(node);
         if (!missing.equals(node.proofs.missingPatches)) {
             change(node, () -> node.proofs.missingPatches = missing);
@@ -214,17 +244,24 @@ public final class Challenges {
         long memoryMib = node.spec.memoryMib().orElse(0L);
         boolean isBounded = isCores ? tflops <= MAX_CORE_TFLOPS : tflops <= MAX_GPU_TFLOPS && memoryMib <= MAX_GPU_MIB;
         int units = units(node, leaseId);
-        if (units > 0 && tflops > 0 && isBounded) {
+        if (units > 0 && tflops > 0 && isBounded && fitsModel(node.spec, tflops, memoryMib)) {
             long seed = random.nextLong(1, MAX_SEED);
             Challenge challenge = new Challenge();
             challenge.product = isCores
                     ? MatrixProduct.forCores(seed, units, tflops)
                     : MatrixProduct.forGpus(seed, units, tflops, memoryMib);
             challenge.accountId = node.accountId;
+            challenge.spec = node.spec;
             challenge.leaseId = leaseId;
             challenge.sentS = clock.realS();
             openByNode.put(node.id, challenge);
         }
+    }
+
+    /** The work follows from the stated figures, so a small GPU could otherwise pass as any model. */
+    private static boolean fitsModel(Enrolment.NodeSpec spec, double tflops, long memoryMib) {
+        return Accelerators.builtIn().find(spec.model()).flatMap(Accelerator::reference).stream()
+                .allMatch(model -> tflops >= MIN_MODEL_SHARE * model.tflops() && memoryMib >= model.memoryMib());
     }
 
     /** Counts the devices that a challenge may use: those of a lease, or for 0 the idle ones. */
@@ -236,8 +273,7 @@ public final class Challenges {
                     .mapToInt(booking -> booking.units)
                     .sum();
         }
-        boolean isExcused = node.unusableGpus() > 0 || node.hasMaintenance(nowS, nowS + COMMIT_S);
-        return isExcused ? 0 : node.freeUnits(nowS, nowS + COMMIT_S, false);
+        return node.freeUnits(nowS, nowS + COMMIT_S, false);
     }
 
     private void settle(long nodeId) {
@@ -279,12 +315,15 @@ public final class Challenges {
         int units = challenge.product.devices();
         proofs.lastChallenge = new ChallengeResult(
                 verdict == Verdict.PROVED ? units : 0, verdict == Verdict.FAILED ? units : 0, challenge.sentS);
-        if (verdict == Verdict.PROVED) {
-            proofs.failures = 0;
+        if (verdict != Verdict.PROVED) {
+            proofs.capacity = null;
+        } else if (units == challenge.spec.units()) {
+            proofs.capacity = new GpuProofs.CapacityProof(challenge.sentS, challenge.spec);
             proofs.hasLostGrade = false;
-        } else if (verdict == Verdict.FAILED) {
-            proofs.failures++;
-            proofs.hasLostGrade = proofs.failures >= FAILURES_TO_LOSE_GRADE && rules.penalises(node);
+        }
+        if (verdict == Verdict.FAILED) {
+            proofs.hasLostGrade |= challenge.sentS - proofs.failedS < RESULT_LIFE_S && rules.penalises(node);
+            proofs.failedS = challenge.sentS;
             if (proofs.hasLostGrade) {
                 // The agent then measures again, so a node that has become slower can pass at its new speed.
                 node.voidedGradeS = node.spec.grade().measuredS();

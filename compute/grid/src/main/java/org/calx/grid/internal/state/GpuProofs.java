@@ -1,9 +1,11 @@
 package org.calx.grid.internal.state;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.internal.challenge.Challenging.ChallengeResult;
 
 /** What a node has proved of its GPUs' identity and its capacity. It is stored with the node. Times are real, in seconds. */
@@ -16,10 +18,13 @@ public final class GpuProofs {
     /** Null if it has never been challenged. */
     public ChallengeResult lastChallenge;
 
-    /** The challenges that it has failed since it last passed one. */
-    public int failures;
+    /** When it last failed a challenge; 0 if it never has. */
+    public long failedS;
 
-    /** Whether those failures keep it without a grade. */
+    /** The last challenge that all its devices passed together; null once that has expired, or it has missed another. */
+    public CapacityProof capacity;
+
+    /** Whether repeated failures keep it without a grade. */
     public boolean hasLostGrade;
 
     /** The versions that its agent reports, by program. */
@@ -35,6 +40,24 @@ public final class GpuProofs {
     public transient byte[] nonce;
 
     public transient long nonceS;
+
+    /** A passed challenge, and the registration for which its work was sized. */
+    public record CapacityProof(long timeS, NodeSpec spec) {}
+
+    /** Whether challenges have proved this registration of the node. Other devices or another speed need a new proof. */
+    public boolean isProved(NodeSpec spec) {
+        return capacity != null && claims(capacity.spec).equals(claims(spec));
+    }
+
+    private static List<Object> claims(NodeSpec spec) {
+        return List.of(
+                spec.model(),
+                spec.units(),
+                spec.uuids(),
+                spec.memoryMib(),
+                spec.grade().gradeClass(),
+                spec.grade().tflops().map(BigDecimal::doubleValue));
+    }
 
     /** The UUIDs whose proof is fresh. */
     public List<String> attested(long realS) {

@@ -22,10 +22,13 @@ public final class Needs {
     /** The word with which a buyer drops the needs that come from a template, an image's name or a script. */
     public static final String UNCHECKED = "unchecked";
 
+    /** The need for a node that has a proof from challenges. */
+    private static final String PROVED = "proved";
+
     private static final int MAX_CHARS = 100;
     private static final String GPU = "(" + String.join("|", Platforms.gpuNames()) + ")";
     private static final Pattern STATED = Pattern.compile(
-            "network|own-kernel|vm|unchecked|(cuda|driver)[<>]=\\d{1,4}(\\.\\d{1,4}){0,2}|processor=(amd64|arm64)|gpu!?="
+            "network|own-kernel|vm|proved|unchecked|(cuda|driver)[<>]=\\d{1,4}(\\.\\d{1,4}){0,2}|processor=(amd64|arm64)|gpu!?="
                     + GPU + "(/" + GPU + ")*");
 
     private Needs() {}
@@ -68,7 +71,7 @@ public final class Needs {
 
     /** Whether the nodes of one cluster can differ in a need. */
     public static boolean isOfNode(String need) {
-        return need.contains("=");
+        return need.contains("=") || PROVED.equals(need);
     }
 
     /** Whether a cluster has the features among these needs. */
@@ -81,9 +84,16 @@ public final class Needs {
         return needs.isEmpty() || unmet(node, needs).isEmpty();
     }
 
-    /** What the nodes of a rented lease no longer have of the needs with which it was rented. */
+    /** What the nodes of a rented lease no longer have of the needs with which it was rented. Rented devices cannot renew a proof. */
     public static Optional<String> withdrawn(Lease lease, long nowS) {
-        return lease.origin == Lease.Origin.JOB ? Optional.empty() : unmet(lease, nowS, lease.minShare.needs());
+        return lease.origin == Lease.Origin.JOB
+                ? Optional.empty()
+                : unmet(
+                        lease,
+                        nowS,
+                        lease.minShare.needs().stream()
+                                .filter(need -> !PROVED.equals(need))
+                                .toList());
     }
 
     /** Why one of a lease's nodes does not meet them. */
@@ -99,10 +109,8 @@ public final class Needs {
     /** Why a node does not meet them, as a sentence for the buyer. */
     public static Optional<String> unmet(Node node, Collection<String> needs) {
         return needs.stream()
-                .flatMap(need -> (isOfNode(need)
-                                ? unmetCondition(Platforms.of(node), need)
-                                : unmetFeature(node.cluster, need))
-                        .stream())
+                .flatMap(need ->
+                        (isOfNode(need) ? unmetCondition(node, need) : unmetFeature(node.cluster, need)).stream())
                 .findFirst();
     }
 
@@ -118,7 +126,13 @@ public final class Needs {
                         });
     }
 
-    private static Optional<String> unmetCondition(Platform has, String need) {
+    private static Optional<String> unmetCondition(Node node, String need) {
+        if (PROVED.equals(need)) {
+            return Optional.of(
+                            "it needs a proved node, and this one has not recently passed a challenge with all its devices")
+                    .filter(_ -> !node.proofs.isProved(node.spec));
+        }
+        Platform has = Platforms.of(node);
         if (need.startsWith(ImageNeeds.PREFIX)) {
             return ImageNeeds.unmet(has, need);
         }

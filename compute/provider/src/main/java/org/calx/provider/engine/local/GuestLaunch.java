@@ -93,6 +93,7 @@ record GuestLaunch(Hypervisor hypervisor, LocalRun run, Layer layer, Image image
     private void writeFiles(int user, boolean hasGpus) {
         List.of(bundle(), state(), boot()).forEach(folder -> Disk.folder(folder, "rwxr-xr-x"));
         GuestScripts.PROGRAMS.forEach((name, script) -> Login.executable(bundle().resolve(name), script));
+        Disk.writePublic(bundle().resolve("max-files"), layer.tools().run("sh", "-c", "ulimit -Hn"));
         if (hasGpus) {
             Disk.writePublic(bundle().resolve("has-gpus"), "");
         }

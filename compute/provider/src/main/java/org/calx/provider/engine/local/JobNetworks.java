@@ -9,6 +9,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.internal.network.PrivateNetwork;
+import org.calx.provider.internal.network.RdmaAdapters;
 
 /**
  * The {@link Outbound} networks of a lease. Each job has its own, so that a port, and so a URL, belongs to one job.
@@ -25,7 +26,7 @@ record JobNetworks(Tools tools, Path home) {
     }
 
     /** The namespace for a job that is about to start, if it has peers or the lease has a network. */
-    Optional<Path> open(LocalRun run, Optional<PrivateNetwork> peers) {
+    Optional<Path> open(LocalRun run, Optional<PrivateNetwork> peers, Optional<RdmaAdapters> adapters) {
         Optional<Path> outbound = openOutbound(run);
         if (peers.isEmpty()) {
             return outbound;
@@ -37,6 +38,7 @@ record JobNetworks(Tools tools, Path home) {
             return privateNamespace(run);
         });
         peers.get().attach(tools, namespace);
+        adapters.ifPresent(each -> each.attach(namespace, peers.get()));
         return Optional.of(namespace);
     }
 

@@ -18,8 +18,8 @@ import org.calx.provider.engine.Scratch;
 import org.calx.provider.internal.CudaProbe;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
-import org.calx.provider.internal.network.InfiniBand;
 import org.calx.provider.internal.network.PrivateNetwork;
+import org.calx.provider.internal.network.RdmaAdapters;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.internal.vm.Vfio;
 
@@ -42,8 +42,11 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         return units == 0 ? ACCESS_BYTES : machine.memoryMib() * MIB * units / machine.units();
     }
 
-    /** Whether a guest, such as that of a trial, still has the GPU of one of these units. */
+    /** Whether another guest still has the GPU of one of these units. Guests cannot share one, so that of the lease's logins is ended. */
     boolean awaitsGpus(List<Integer> units) {
+        if (hypervisor().isOn() && !machine.pciAddresses(units).isEmpty()) {
+            idleRun(home).stop();
+        }
         return hypervisor().isOn()
                 && machine.pciAddresses(units).stream().anyMatch(new Vfio(tools).claimed()::contains);
     }
@@ -76,7 +79,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     private void startSandbox(LocalRun run, Path files, List<Integer> units, List<String> program) {
         Workspace space = workspace(run);
         login(run).create();
-        List<String> command = sandbox(run, files, space, units, networks().open(run, peers(run)));
+        List<String> command =
+                sandbox(run, files, space, units, networks().open(run, peers(run), adapters(run, units)));
         rdmaDevices(run, units).forEach((inside, device) -> {
             command.addAll(Sandbox.words(
                     "--perms 0755 --dir /dev/infiniband --ro-bind-try /etc/libibverbs.d /etc/libibverbs.d"));
@@ -115,9 +119,13 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     }
 
     /** An adapter cannot be divided, so only a job that has the whole machine gets it. */
+    private Optional<RdmaAdapters> adapters(LocalRun run, List<Integer> units) {
+        return Optional.of(new RdmaAdapters(tools, home.getParent().getParent()))
+                .filter(_ -> units.size() == machine.units() && peers(run).isPresent() && !hasOwnKernel());
+    }
+
     private Map<String, Path> rdmaDevices(LocalRun run, List<Integer> units) {
-        boolean isWhole = units.size() == machine.units();
-        return isWhole && peers(run).isPresent() && !hasOwnKernel() ? InfiniBand.devices(tools) : Map.of();
+        return adapters(run, units).map(RdmaAdapters::devices).orElse(Map.of());
     }
 
     private boolean hasOwnKernel() {
@@ -141,7 +149,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 memoryBytes(units.size()),
                 machine.maxProcesses() * cores.size(),
                 gpus,
-                networks().open(run, peers(run)),
+                networks().open(run, peers(run), adapters(run, units)),
                 units.isEmpty());
         Image image = imageId == null ? HostImage.create(home.getParent().getParent()) : containers.inspect(imageId);
         if (imageId != null && run.diskId().isEmpty()) {
@@ -329,7 +337,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 .builder(limited(Sandbox.enter(first, workspace(run).uid(), gpus, server)));
     }
 
-    /** It starts with the first login, and lasts as long as the lease. */
+    /** It starts with the first login, and lasts as long as the lease, or until a job needs the GPUs of its guest. */
     private LocalRun idle() {
         LocalRun run = idleRun(home);
         if (!run.isRunning()) {

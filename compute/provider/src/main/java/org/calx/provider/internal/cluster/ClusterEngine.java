@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.protocol.Syncing;
@@ -29,6 +30,7 @@ import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Scratch;
+import org.calx.provider.internal.challenge.Prover;
 import org.calx.provider.internal.network.PrivateNetwork;
 
 /** Rents out several servers. Every node of a job gets its files, and the first returns its outputs. A lease runs one job at a time. */
@@ -58,6 +60,11 @@ public final class ClusterEngine implements Engine {
     /** A node's hardware. Its methods fail while the server does not answer. */
     public ServerHardware hardware(String node) {
         return server(node).hardware;
+    }
+
+    /** Each node's prover, by the node's name. */
+    public Map<String, Prover> provers() {
+        return servers.values().stream().collect(Collectors.toMap(server -> server.name, server -> server.prover));
     }
 
     @Override

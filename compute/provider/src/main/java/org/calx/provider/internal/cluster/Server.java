@@ -13,6 +13,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.internal.challenge.Prover;
 import org.calx.service.method.ApiJson;
 import org.calx.support.internal.tls.LinkTls;
 
@@ -30,6 +31,7 @@ final class Server implements AutoCloseable {
     final Engine engine = proxy(Engine.class);
     final ServerJobs jobs = proxy(ServerJobs.class);
     final ServerHardware hardware = proxy(ServerHardware.class);
+    final Prover prover = proxy(Prover.class);
 
     private final SSLContext tls;
     private Wire wire;

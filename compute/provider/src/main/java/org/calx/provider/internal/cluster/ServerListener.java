@@ -4,23 +4,32 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ArrayBlockingQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLServerSocket;
 import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import org.calx.api.client.SigningKey;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
+import org.calx.provider.internal.challenge.Prover;
 import org.calx.service.method.ApiJson;
 import org.calx.support.internal.tls.LinkTls;
 
 /** Lets a head that has the cluster's key use this server's engine. Jobs outlive the listener. */
-public record ServerListener(Engine engine, ServerHardware hardware, Path folder) {
+public record ServerListener(Engine engine, ServerHardware hardware, Prover prover, Path folder) {
+    /** Beyond this many connections that have not shown the key, the oldest is closed. So idle ones cannot keep the head out. */
+    static final int MAX_HANDSHAKES = 64;
+
     private static final System.Logger LOG = System.getLogger(ServerListener.class.getName());
-    private static final Map<String, Method> METHODS = Stream.of(Engine.class, ServerHardware.class, ServerJobs.class)
+    private static final Map<String, Method> METHODS = Stream.of(
+                    Engine.class, ServerHardware.class, Prover.class, ServerJobs.class)
             .flatMap(type -> Stream.of(type.getMethods()))
             .collect(Collectors.toMap(Method::toString, method -> method));
 
@@ -28,22 +37,31 @@ public record ServerListener(Engine engine, ServerHardware hardware, Path folder
     public void serve(InetSocketAddress address, Path keyFile, Runnable onReady) throws IOException {
         SigningKey.open(keyFile);
         new ServerSession(engine, hardware, folder).holdAgain();
-        try (SSLServerSocket listener = (SSLServerSocket)
-                LinkTls.context(keyFile).getServerSocketFactory().createServerSocket()) {
-            listener.setNeedClientAuth(true);
+        SSLSocketFactory tls = LinkTls.context(keyFile).getSocketFactory();
+        Queue<Socket> handshakes = new ArrayBlockingQueue<>(MAX_HANDSHAKES);
+        try (ServerSocket listener = new ServerSocket()) {
             listener.bind(address);
             onReady.run();
             while (true) {
-                SSLSocket socket = (SSLSocket) listener.accept();
-                Wire.inBackground(() -> converse(socket));
+                Socket socket = listener.accept();
+                while (!handshakes.offer(socket)) {
+                    Socket oldest = handshakes.poll();
+                    if (oldest != null) {
+                        oldest.close();
+                    }
+                }
+                Wire.inBackground(() -> converse(socket, tls, handshakes));
             }
         }
     }
 
-    private void converse(SSLSocket socket) {
+    private void converse(Socket socket, SSLSocketFactory tls, Queue<Socket> handshakes) {
         try (socket;
                 ServerSession session = new ServerSession(engine, hardware, folder)) {
-            Wire wire = Wire.open(socket);
+            SSLSocket secure = (SSLSocket) tls.createSocket(socket, null, true);
+            secure.setNeedClientAuth(true);
+            Wire wire = Wire.open(secure);
+            handshakes.remove(socket);
             while (true) {
                 wire.send(answer(wire.receive(Wire.Call.class, 0), session));
             }
@@ -62,7 +80,7 @@ public record ServerListener(Engine engine, ServerHardware hardware, Path folder
                 arguments,
                 at -> ApiJson.MAPPER.treeToValue(
                         call.arguments().get(at), ApiJson.MAPPER.constructType(method.getGenericParameterTypes()[at])));
-        Object target = Stream.of(engine, hardware, session)
+        Object target = Stream.of(engine, hardware, prover, session)
                 .filter(method.getDeclaringClass()::isInstance)
                 .findFirst()
                 .orElseThrow();

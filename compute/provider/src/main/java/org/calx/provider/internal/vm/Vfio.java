@@ -33,15 +33,28 @@ public record Vfio(Tools tools) {
     private static final Pattern MEASUREMENTS = Pattern.compile(
             "(?s)<(temperature|utilization|used|free|\\w*power_readings|clocks_\\w+_reasons)>.*?</\\1>");
 
-    /** All functions of a card, such as its audio device, change drivers together. The argument is {@code detach} or {@code restore}. */
+    /**
+     * All functions of a card, such as its audio device, change drivers together. The arguments are {@code detach} or {@code restore},
+     * and optionally the max seconds for a card.
+     *
+     * <p>NVIDIA's driver can block for good, even against SIGKILL, if a GPU is open while it is unbound. So the script waits until the GPU
+     * is closed, and abandons a write that hangs. The GPU then counts as lost.
+     */
     private static final String SCRIPT = """
-            root='%s' claims='%s' guest='%s' devices='%s' user=%d
+            export root='%s' claims='%s' guest='%s' devices='%s' user=%d max_s=${2:-30}
             bind() {
-              for function in "$root/sys/bus/pci/devices/${gpu%%.*}".*; do
-                echo "$1" >"$function/driver_override" || return
-                [ ! -e "$function/driver" ] || echo "${function##*/}" >"$function/driver/unbind" || return
-                echo "${function##*/}" >"$root/sys/bus/pci/drivers_probe" || return
-              done
+              timeout -s KILL $max_s sh -ec '
+                cd "$root/sys/bus/pci/devices"
+                [ -n "$1" ] || grep -q vfio-pci $0/driver_override || exit 0
+                minor=$(grep -s "^Device Minor" "$root/proc/driver/nvidia/gpus/$0/information" | tr -dc 0-9)
+                while find /proc/[0-9]*/fd -lname "$root/dev/nvidia$minor" | grep -q .; do sleep 0.2; done
+                for function in ${0%%.*}.*; do
+                  echo "$1" >$function/driver_override
+                  [ ! -e $function/driver ] || echo $function >$function/driver/unbind
+                  echo $function >../drivers_probe
+                done' $gpu "$1" >/dev/null 2>&1 && return
+              echo "calx: GPU $gpu cannot change its driver; a program of the host may keep it open"
+              return 1
             }
             for claim in $(grep -lsxF "$guest" "$claims"/*); do
               gpu=${claim##*/}

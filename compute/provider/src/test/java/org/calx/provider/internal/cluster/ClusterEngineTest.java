@@ -1,12 +1,16 @@
 package org.calx.provider.internal.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +28,7 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.TrialImage;
+import org.calx.provider.internal.network.RdmaAdapters;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
@@ -102,13 +107,14 @@ class ClusterEngineTest {
 
     /** The adapters are null devices. */
     @Test
-    void wholeNodesHaveTheirInfiniBandDevices() throws Exception {
+    void wholeNodesHaveTheirInfiniBandDevicesAndRoceIfAllowed() throws Exception {
         tools.run(List.of("sh", "-es", folder.toString()), """
             cd "$1"; mkdir -p dev/infiniband
             for device in uverbs0 uverbs1 umad0; do mknod -m 666 dev/infiniband/$device c 1 3; done
             for pair in 0=InfiniBand 1=Ethernet; do
               verbs=sys/class/infiniband_verbs/uverbs${pair%=*} port=sys/class/infiniband/mlx${pair%=*}/ports/1
               mkdir -p $verbs $port; echo mlx${pair%=*} >$verbs/ibdev; echo ${pair#*=} >$port/link_layer
+              mkdir -p $port/gid_attrs/ndevs; echo eth0 >$port/gid_attrs/ndevs/0
             done
             """);
         TwoServers.run(tools.with("CALX_DRIVER_ROOT", folder.toString()), folder, machine, head -> {
@@ -117,7 +123,42 @@ class ClusterEngineTest {
             submit(engine, hold(engine, 1, 2), job, null);
             awaitEnd(engine);
             assertThat(log(engine, job)).isEqualTo("uverbs0\nuverbs0\n");
+
+            engine.release(1);
+            TwoServers.NODES.forEach(
+                    node -> new RdmaAdapters(tools.with("CALX_DRIVER_ROOT", folder.toString()), folder.resolve(node))
+                            .allowRoce(true));
+            Job roce = job(2, """
+                [ $NODE_RANK = 0 ] || exit 0
+                ls /dev/infiniband
+                timeout 2 bash -c ': </dev/tcp/100.64.0.2/7000' || echo "TCP ends with $?"
+                awk '$1 == "100.64.0.2" && $3 == "0x2" { print "ARP works on", $6 }' /proc/net/arp
+                """);
+            submit(engine, hold(engine, 2, 2), roce, null);
+            awaitEnd(engine);
+            assertThat(log(engine, roce)).isEqualTo("uverbs0\nuverbs1\nTCP ends with 124\nARP works on roce0\n");
         });
+    }
+
+    @Test
+    void idleConnectionsAreBoundedAndDoNotKeepTheHeadOut() throws Exception {
+        List<SocketChannel> idle = new ArrayList<>();
+        TwoServers.run(tools, folder, machine, head -> assertThatCode(() -> {
+                    while (idle.size() < ServerListener.MAX_HANDSHAKES) {
+                        idle.add(SocketChannel.open(ClusterSettings.address(TwoServers.NODES.getFirst() + ":7400")));
+                    }
+                    assertThat(head.get().nodes())
+                            .map(Engine.Node::availability)
+                            .containsOnly(Engine.Availability.UP);
+                    idle.getFirst().configureBlocking(false);
+                    assertThat(idle.getFirst().read(ByteBuffer.allocate(1)))
+                            .as("the oldest has been closed")
+                            .isEqualTo(-1);
+                })
+                .doesNotThrowAnyException());
+        for (SocketChannel channel : idle) {
+            channel.close();
+        }
     }
 
     @Test

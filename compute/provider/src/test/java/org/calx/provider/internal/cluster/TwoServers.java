@@ -89,7 +89,7 @@ final class TwoServers implements ServerHardware {
                 "link set lo up\nlink set eth0 up\naddress add " + node + "/24 dev eth0\n");
         Path own = Disk.folder(folder.resolve(node), "rwx------");
         ServerListener listener = new ServerListener(
-                new LocalEngine(tools, own.resolve("leases"), machine, 1L << 30), new TwoServers(), own);
+                new LocalEngine(tools, own.resolve("leases"), machine, 1L << 30), new TwoServers(), null, own);
         CompletableFuture<Void> ready = new CompletableFuture<>();
         Wire.inBackground(() -> {
             try {

@@ -68,7 +68,10 @@ public final class ComputeFacts {
             long timeS,
 
             @Field("Whether repeated failures have cost the grade.")
-            boolean hasLostGrade) {}
+            boolean hasLostGrade,
+
+            @Field("Whether all GPUs have a proof from this or an earlier challenge that still counts.")
+            boolean isProved) {}
 
     /** The compute market's machines. */
     public record MachineList(

@@ -18,7 +18,7 @@ public final class Challenging {
 
     private Challenging() {}
 
-    /** Asks for a node's challenge. Poll every two seconds. */
+    /** Asks for a node's challenge. Poll one node of the cluster every two seconds. */
     public record PollChallenge(
             @Field(value = "The cluster's secret.", max = 100)
             String secret,
@@ -33,7 +33,10 @@ public final class Challenging {
             @Field("The work; absent if there is none.") Optional<MatrixProduct> product,
 
             @Field("The lease whose devices should answer; 0 for the idle ones.")
-            long leaseId) {}
+            long leaseId,
+
+            @Field("All nodes of its cluster that have a challenge now.")
+            List<String> challengedNodes) {}
 
     /** Ends the timed part of a challenge. Only the first call counts. */
     public record CommitRows(

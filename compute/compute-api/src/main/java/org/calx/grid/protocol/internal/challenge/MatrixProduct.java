@@ -40,6 +40,9 @@ public record MatrixProduct(
     /** Over half, so that one GPU cannot hold the matrices of two. */
     private static final double GPU_MEMORY_SHARE = 0.6;
 
+    /** GPUs are graded in BF16, and those for data centres multiply bytes twice as fast. */
+    private static final int GPU_INT8_SPEEDUP = 2;
+
     private static final int GPU_ALIGNMENT = 32;
     private static final double MULTIPLICATIONS_PER_TFLOP = 0.5e12;
     private static final int MATRIX_SHIFT = 44;
@@ -54,7 +57,8 @@ public record MatrixProduct(
     /** Returns the work for GPUs of a graded speed and memory. */
     public static MatrixProduct forGpus(long seed, int gpus, double tflops, long memoryMib) {
         int width = aligned((memoryMib << 20) * GPU_MEMORY_SHARE / BLOCKS / GPU_DEPTH);
-        return new MatrixProduct(seed, gpus, aligned(entriesPerBlock(tflops, GPU_DEPTH) / width), GPU_DEPTH, width);
+        return new MatrixProduct(
+                seed, gpus, aligned(entriesPerBlock(tflops * GPU_INT8_SPEEDUP, GPU_DEPTH) / width), GPU_DEPTH, width);
     }
 
     private static double entriesPerBlock(double tflops, int depth) {

@@ -41,7 +41,8 @@ public final class MachinesArea implements Area {
                         Providers.actions(actions),
                         Breakdowns.actions(actions),
                         GreenBuyers.actions(actions),
-                        Leftovers.actions(actions))
+                        Leftovers.actions(actions),
+                        Challenged.actions(actions))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -151,8 +152,7 @@ public final class MachinesArea implements Area {
                         reasons.put(Actions.fullName(name), "SSH and the relay need real processes and sockets"));
         Stream.of("agent_get_nonce", "agent_attest", "forget_attestation")
                 .forEach(name -> reasons.put(Actions.fullName(name), "simulated GPUs have no certificates"));
-        Stream.of("agent_poll_challenge", "agent_commit_rows", "agent_open_rows")
-                .forEach(name -> reasons.put(Actions.fullName(name), "simulated GPUs compute nothing"));
+
         reasons.put(Actions.fullName("agent_report_idle"), "simulated programs use no CPU time");
         return reasons;
     }
