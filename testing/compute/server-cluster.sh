@@ -21,8 +21,9 @@ start_venue
 join --key cluster.key --token "$(as_seller api private/grid.create_join_token | jq -r .token)" >join.log 2>&1
 measured=$(sed -n 's/^measured between the servers: //p' join.log)
 # The servers share this machine's cores, so each can prove only a small part of the speed that it has measured alone.
-for grade in server?/local/grade.json; do
-  jq 'with_entries(select(.key | test("^(tflops|memory)")).value /= 50)' "$grade" >lower.json && mv lower.json "$grade"
+for grade in server?/grade.json; do
+  jq 'with_entries(select(.key | test("^(tflops|memory)")).value /= 50)' "$grade" >lower.json
+  mv lower.json "$grade"
 done
 start agent "$root/calx" provider run --dir agent --vacate
 await slowly holds public/grid.get_prices 'map(.available) | add == 3'

@@ -31,6 +31,7 @@ import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.service.method.NoParams;
 
 /** The commands that run a job file and fetch its outputs. The service reads the file. */
@@ -154,11 +155,11 @@ public final class JobCommands {
 
     /** Repeats the benchmark on a lease. @return 0 if every node meets its grade */
     public int check(long leaseId) {
-        return buyer.start(
-                Optional.empty(),
-                false,
-                () -> client.call(
-                        "check_lease", new Tasks.CheckLease(UUID.randomUUID().toString(), leaseId), JobView.class));
+        JobView job = client.call(
+                "check_lease", new Tasks.CheckLease(UUID.randomUUID().toString(), leaseId), JobView.class);
+        int status = buyer.start(Optional.empty(), false, () -> job);
+        // Another job's message means that outputs are missing, but a check's is its verdict.
+        return client.status(job.jobId()).job().state() == JobState.SUCCEEDED ? ExitCode.OK : status;
     }
 
     /** Prints what the account stores, after deleting its unused uploads if asked to. */
