@@ -32,7 +32,7 @@ import org.calx.bench.neighbour.Wire;
 public final class Watchers {
     private static final int MAX_HANDSHAKES = 50;
     private static final int PER_ADDRESS = 100;
-    /** 127.1.0.0. */
+    /** 127.1.0.0. Only even addresses follow, since Java binds to none that ends in 255. */
     private static final int FIRST_ADDRESS = 0x7F01_0000;
 
     private static final int TEXT_FRAME = 0x81;
@@ -142,7 +142,7 @@ public final class Watchers {
         void connect() throws IOException {
             int port = ports[number % (channel == null ? ports.length : ports.length - 1)];
             byte[] address = ByteBuffer.allocate(Integer.BYTES)
-                    .putInt(FIRST_ADDRESS + number / PER_ADDRESS)
+                    .putInt(FIRST_ADDRESS + 2 * (number / PER_ADDRESS))
                     .array();
             channel = SocketChannel.open(StandardProtocolFamily.INET).setOption(StandardSocketOptions.SO_LINGER, 0);
             channel.bind(new InetSocketAddress(InetAddress.getByAddress(address), 0));
