@@ -4,11 +4,13 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Spliterator;
 import java.util.Spliterators;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -47,6 +49,9 @@ public final class CalxClient implements AutoCloseable {
     private final HttpTransport transport;
     private final Streams streams;
     private final Duration subscribeTimeout;
+
+    /** Counts from a random start, since the exchange stores consecutive ids in less memory. */
+    private final AtomicLong lastOrderId = new AtomicLong(HexFormat.fromHexDigitsToLong(Credentials.randomId()));
 
     /** A client of the public methods, for a gateway such as {@code https://HOST:PORT}. */
     public CalxClient(String url) {
@@ -167,7 +172,7 @@ public final class CalxClient implements AutoCloseable {
                             "an order without a price or a type trades at the market, which is deprecated: call buyLimit, sellLimit, buyMarket or sellMarket");
         }
         return send(order.with("type", order.params.has("price") ? "limit" : "market")
-                .with("client_order_id", Credentials.randomId())
+                .with("client_order_id", HexFormat.of().toHexDigits(lastOrderId.incrementAndGet()))
                 .withAll(order.params));
     }
 

@@ -97,14 +97,14 @@ public final class ClientOrderIdTable {
     /** Notes that an order has ended without a fill. A copy of it would trade at most once, so its id may go early. */
     void markUnfilled(int accountId, int slot, long orderId) {
         if (tables.has(ProtocolVersion.SAFE_RESENDS)) {
-            ofAccount[accountId].markUnfilled(placeOfSlot[slot], orderId);
+            ofAccount[accountId].markDroppable(placeOfSlot[slot], orderId);
         }
     }
 
     /** Whether the ring's next id displaces one that the overflow keeps. */
     private boolean overflows(ClientOrderIds ids) {
         return ids.count() >= window
-                && (overflow.hasSpareRoom() || !ids.isUnfilled(ids.nextPlace()))
+                && (overflow.hasSpareRoom() || !ids.isDroppable(ids.nextPlace()))
                 && tables.has(ProtocolVersion.SAFE_RESENDS);
     }
 

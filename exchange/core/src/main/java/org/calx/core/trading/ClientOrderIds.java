@@ -90,16 +90,16 @@ final class ClientOrderIds {
         return Math.abs(ring[(place << STRIDE_BITS) + ORDER_ID]);
     }
 
-    /** Notes that an order has ended without a fill, by negating its id, unless another order has taken its place. */
-    void markUnfilled(int place, long orderId) {
+    /** Makes an id droppable by negating its order's id, unless another order has taken its place. */
+    void markDroppable(int place, long orderId) {
         int field = ((place & mask) << STRIDE_BITS) + ORDER_ID;
         if (ring[field] == orderId) {
             ring[field] = -orderId;
         }
     }
 
-    /** Whether the order in this place has ended without a fill. */
-    boolean isUnfilled(int place) {
+    /** Whether the id in this place is in the overflow already, or its order has ended without a fill. */
+    boolean isDroppable(int place) {
         return ring[(place << STRIDE_BITS) + ORDER_ID] < 0;
     }
 
@@ -108,11 +108,21 @@ final class ClientOrderIds {
         return (int) count & mask;
     }
 
-    /** Copies the oldest id of a full ring to the overflow. */
+    /** Copies the oldest id of a full ring to the overflow, with the next ones that fit into its entry. */
     void copyOldest(OverflowIds overflow, int accountId, long nowNs) {
         int place = nextPlace();
         int field = place << STRIDE_BITS;
         overflow.add(accountId, ring[field + HIGH], ring[field + LOW], payload(place), orderId(place), nowNs);
+        for (place = place + 1 & mask; place != nextPlace(); place = place + 1 & mask) {
+            field = place << STRIDE_BITS;
+            if (!overflow.canExtend(accountId, ring[field + HIGH], ring[field + LOW])) {
+                return;
+            }
+            if (!isDroppable(place)) {
+                overflow.extend(accountId, ring[field + HIGH], ring[field + LOW], payload(place), orderId(place));
+                markDroppable(place, orderId(place));
+            }
+        }
     }
 
     /** Digest of the entry that the id came with: an equal one is the same order sent again. */

@@ -6,10 +6,13 @@ import java.time.Duration;
 import org.calx.core.snapshot.MemorySnapshot;
 import org.calx.core.trading.OrderEntry;
 import org.calx.model.RejectReason;
+import org.calx.model.ShortText;
 import org.calx.model.Side;
 import org.calx.model.TimeInForce;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An account's last 16 client order ids are always remembered here, and the others for 15 minutes. */
 class ResendTest {
@@ -65,7 +68,7 @@ class ResendTest {
     void anAccountWithHalfOfAllPlacesWaitsAndOthersGoOn() {
         long first = send(1, Side.SELL, 250, 1, TRADED);
         int accepted = 1;
-        while (accepted < CAPACITY && send(1, accepted % 2 == 0 ? Side.SELL : Side.BUY, 250, 1, ++lastId) != 0) {
+        while (accepted < CAPACITY && send(1, accepted % 2 == 0 ? Side.SELL : Side.BUY, 250, 1, scatteredId()) != 0) {
             accepted++;
         }
         assertThat(events.reason).isEqualTo(RejectReason.ORDER_RATE);
@@ -78,26 +81,61 @@ class ResendTest {
 
         assertThatItClosesWithItsReserve();
         venue.pass(Duration.ofMinutes(15));
-        assertThat(send(1, Side.BUY, 245, 1, ++lastId)).isPositive();
+        assertThat(send(1, Side.BUY, 245, 1, scatteredId())).isPositive();
     }
 
     private void assertThatItClosesWithItsReserve() {
         send(3, Side.SELL, 250, 70, 0);
         send(1, Side.BUY, 250, 70, 0);
         send(3, Side.BUY, 250, 70, 0);
-        assertThat(send(1, Side.SELL, 250, 71, ++lastId))
+        assertThat(send(1, Side.SELL, 250, 71, scatteredId()))
                 .as("more than the position")
                 .isZero();
 
-        long firstId = ++lastId;
+        long firstId = scatteredId();
         long first = send(1, Side.SELL, 250, 1, firstId);
         for (int i = 1; i < 64; i++) {
-            assertThat(send(1, Side.SELL, 250, 1, ++lastId)).isPositive();
+            assertThat(send(1, Side.SELL, 250, 1, scatteredId())).isPositive();
         }
         restart();
         assertThat(send(1, Side.SELL, 250, 1, firstId)).isPositive().isEqualTo(first);
-        send(1, Side.SELL, 250, 1, ++lastId);
+        send(1, Side.SELL, 250, 1, scatteredId());
         assertThat(events.reason).isEqualTo(RejectReason.ORDER_RATE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"%d", "%09d", "%016x"})
+    void aBusyVenueFindsEachCountedIdAndNoOtherUntilItExpires(String format) {
+        flood(2, CAPACITY / 16 + LAST_IDS);
+        long[] orderIds = new long[4_000];
+        for (int i = 0; i < orderIds.length; i += 2) {
+            orderIds[i] = sendText(format, i, 1);
+        }
+        restart();
+        venue.pass(Duration.ofSeconds(899));
+
+        for (int i = 0; i < orderIds.length; i += 2) {
+            assertThat(sendText(format, i, 1)).isPositive().isEqualTo(orderIds[i]);
+            sendText(format, i, 2);
+            assertThat(events.reason).isEqualTo(RejectReason.DUPLICATE_CLIENT_ORDER_ID);
+            assertThat(sendText(format, i + 1, 1)).isGreaterThan(orderIds[orderIds.length - 2]);
+        }
+        venue.pass(Duration.ofSeconds(1));
+        assertThat(sendText(format, 3_002, 1)).isGreaterThan(orderIds[3_002]);
+    }
+
+    private long sendText(String format, int number, long lots) {
+        OrderEntry order = venue.limit(1, 1, number % 4 < 2 ? Side.SELL : Side.BUY, 250, lots);
+        order.clientOrderIdHigh = ShortText.high(format.formatted(number));
+        order.clientOrderIdLow = ShortText.low(format.formatted(number));
+        venue.exchange.submitOrder(venue.next(), order);
+        return events.reference;
+    }
+
+    /** Returns a new id that differs from the others before its last byte, and so takes a whole place. */
+    private long scatteredId() {
+        lastId += 256;
+        return lastId;
     }
 
     private void restart() {
@@ -111,7 +149,7 @@ class ResendTest {
         for (int i = 0; i < orders; i++) {
             OrderEntry order = venue.limit(accountId, 1, Side.BUY, 240, 1);
             order.timeInForce = TimeInForce.IMMEDIATE_OR_CANCEL;
-            order.clientOrderIdLow = ++lastId;
+            order.clientOrderIdLow = scatteredId();
             venue.exchange.submitOrder(venue.next(), order);
         }
     }
