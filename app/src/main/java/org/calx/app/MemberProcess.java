@@ -54,6 +54,7 @@ public final class MemberProcess {
                 OpsServer ops =
                         OpsServer.start(settings.ops(), () -> node.status().ready(), () -> status(node))) {
             node.keepAtLeast(minAge);
+            node.setAdminPort(settings.ops().port());
             ops.json("/state", () -> state(node)).metrics(metrics);
             KeepingOrders.add(ops, node);
             DueRoute.add(ops, event -> waitsFor(node, event));

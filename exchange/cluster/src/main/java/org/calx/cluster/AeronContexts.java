@@ -55,8 +55,11 @@ final class AeronContexts {
         long heartbeatNs = config.leaderHeartbeatTimeout().toNanos();
         // A leader that has not run for the timeout counts itself out of the quorum, and an only node must then be
         // elected again.
+        // Among several nodes, the Failover times out one heartbeat before Aeron would.
+        boolean isReplicated = config.members().size() > 1;
+        long intervalNs = isReplicated ? Math.min(heartbeatNs / 5, Failover.HEARTBEAT_NS) : heartbeatNs / 5;
         long leaderTimeoutNs =
-                config.members().size() > 1 ? heartbeatNs : Math.max(heartbeatNs, ONLY_LEADER_TIMEOUT.toNanos());
+                isReplicated ? heartbeatNs + intervalNs : Math.max(heartbeatNs, ONLY_LEADER_TIMEOUT.toNanos());
         ConsensusModule.Context context = new ConsensusModule.Context();
         return context.ingressFragmentLimit(MAX_COMMANDS_PER_CYCLE)
                 .aeronDirectoryName(folder.driver().getPath())
@@ -73,9 +76,9 @@ final class AeronContexts {
                         + config.storage().logTerm())
                 .replicationChannel("aeron:udp?endpoint=" + Members.host(config) + ":0")
                 .leaderHeartbeatTimeoutNs(leaderTimeoutNs)
-                .leaderHeartbeatIntervalNs(idle.isHosted() ? heartbeatNs : heartbeatNs / 5)
+                .leaderHeartbeatIntervalNs(idle.isHosted() ? heartbeatNs : intervalNs)
                 .electionTimeoutNs(heartbeatNs)
-                .electionStatusIntervalNs(heartbeatNs / 10)
+                .electionStatusIntervalNs(intervalNs / 2)
                 .maxConcurrentSessions(MAX_SESSIONS)
                 .startupCanvassTimeoutNs(Math.max(config.startupPatience().toNanos(), leaderTimeoutNs * 5))
                 .fileSyncLevel(config.fileSyncLevel())

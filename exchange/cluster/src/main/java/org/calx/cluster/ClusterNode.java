@@ -1,10 +1,8 @@
 package org.calx.cluster;
 
-import io.aeron.Counter;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.cluster.ClusterControl;
 import io.aeron.cluster.ConsensusModule;
-import io.aeron.cluster.ElectionState;
 import io.aeron.cluster.service.ClusteredService;
 import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.exceptions.AeronEvent;
@@ -51,6 +49,7 @@ public final class ClusterNode implements AutoCloseable {
     private final DiskRoom room;
     private final BackgroundSnapshots background;
 
+    private final Failover failover;
     private MediaThread media;
     private ConsensusModule consensus;
     private ClusteredServiceContainer container;
@@ -63,6 +62,7 @@ public final class ClusterNode implements AutoCloseable {
         this.folder = folder;
         idle = new NodeIdle(config);
         background = new BackgroundSnapshots(folder);
+        failover = new Failover(config);
         room = new DiskRoom(
                 config.directory(), this::diskFreeBytes, notice -> LOGGER.log(System.Logger.Level.WARNING, notice));
     }
@@ -137,6 +137,11 @@ public final class ClusterNode implements AutoCloseable {
     public NodeState state() {
         idle.keepAwake();
         return exchange.inspect();
+    }
+
+    /** Names this process's admin port, by which nodes notice a dead leader. Internal: not a supported API. */
+    public void setAdminPort(int port) {
+        failover.setAdminPort(port);
     }
 
     /** Whether this member leads the cluster. */
@@ -255,7 +260,7 @@ public final class ClusterNode implements AutoCloseable {
         return new MemberStatus(
                 config.memberId(),
                 isLeader(),
-                isElected()
+                failover.isElected()
                         && started
                         && failure.get() == null
                         && behindBytes <= MOST_BEHIND_BYTES
@@ -314,7 +319,7 @@ public final class ClusterNode implements AutoCloseable {
             RecoveryCheck.run(folder);
         }
         AeronContexts contexts = new AeronContexts(config, folder, idle, this::onError, this::fail);
-        consensus = ConsensusModule.launch(contexts.consensus().clusterTimeConsumerSupplier(background::dutyCycle));
+        consensus = failover.launch(contexts.consensus().clusterTimeConsumerSupplier(background::dutyCycle));
         container = ClusteredServiceContainer.launch(contexts.container(clusteredService));
     }
 
@@ -350,13 +355,8 @@ public final class ClusterNode implements AutoCloseable {
     private boolean takesOrders() {
         boolean served = exchange == null || exchange.leads();
         return served
-                && isElected()
+                && failover.isElected()
                 && consensus.context().controlToggleCounter().get() != ClusterControl.ToggleState.INACTIVE.code();
-    }
-
-    private boolean isElected() {
-        Counter election = consensus.context().electionStateCounter();
-        return !election.isClosed() && ElectionState.get(election) == ElectionState.CLOSED;
     }
 
     private void onError(Throwable error) {
