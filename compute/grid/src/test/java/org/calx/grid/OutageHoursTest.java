@@ -10,8 +10,13 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Running.JobId;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Tasks.RunTask;
+import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.internal.service.GridService;
 import org.calx.grid.protocol.Enrolment.Outcome;
 import org.calx.grid.protocol.Usage;
@@ -19,6 +24,8 @@ import org.calx.grid.state.Amounts;
 import org.calx.service.Problem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spot lease is preempted, and its machine runs on because the agent does not hear of that. The commission is a tenth. */
 class OutageHoursTest extends ContractTestBase {
@@ -88,6 +95,33 @@ class OutageHoursTest extends ContractTestBase {
         report(nextId);
 
         assertThat(venuesDebt()).isEqualByComparingTo(spotPrice.multiply(BigDecimal.valueOf(16)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aGpuThatAJobDrewFromAReleasedLeaseIsPaidOnlyOnce(boolean isLenderReportedFirst) {
+        market.act(ALICE, "release", new LeaseId(spotId));
+        market.act(BOB, "release", new LeaseId(standardId));
+        long lenderId = market.rent(ALICE, Market.h100(1, 5, Tier.STANDARD)).leaseId();
+        Task task = RelayTestBase.task("resources: {model: H100, gpus: 1, hours: 3}\ncommand: train\n");
+        JobView job = market.call(
+                ALICE,
+                "run_job",
+                new RunTask("job", task, Optional.empty(), Optional.empty(), Optional.empty()),
+                JobView.class);
+        market.pass(60);
+        market.act(ALICE, "release", new LeaseId(lenderId));
+        market.work();
+        market.call(ALICE, "cancel_job", new JobId(job.jobId()), JobView.class);
+        long cutS = market.nowS;
+        stopFor(HOUR);
+
+        List<Usage.Interval> intervals = Stream.of(lenderId, job.leaseId())
+                .map(id -> new Usage.Interval(id, "n1", cutS, cutS + HOUR / 2, 1, Optional.empty()))
+                .toList();
+        cluster.report(isLenderReportedFirst ? intervals : intervals.reversed(), List.of());
+
+        assertThat(venuesDebt()).as("half an hour at 2.50").isEqualByComparingTo("1.25");
     }
 
     @Test

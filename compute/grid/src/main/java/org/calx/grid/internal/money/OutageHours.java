@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.ContractValue;
+import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Usage;
@@ -127,6 +128,7 @@ public record OutageHours(Grid grid, GridJournal journal) {
         }
         long unbilledUnitS = Math.min(interval.units(), cut.units) * (toS - fromS)
                 - cut.drawnUnitS(fromS, toS)
+                - sharedUnitS(lease, cut, fromS, toS)
                 - billedUnitS(place, cut.nodeId, fromS, toS);
         // Many leases can have left the same GPUs before an outage, and only one of them ran on.
         Node node = grid.nodes.require(cut.nodeId);
@@ -153,6 +155,32 @@ public record OutageHours(Grid grid, GridJournal journal) {
                 .owe(venuesDebt(cut.payee), Posting.Part.OUTAGE, cut.payee, micros)
                 .post();
         return true;
+    }
+
+    /**
+     * Returns the unit-seconds that the venue has already paid under another lease. A draw ends when its lender is cut, but an agent that has
+     * not heard of the cut still reports the lent units for both leases.
+     */
+    private long sharedUnitS(Lease lease, Placement cut, long fromS, long toS) {
+        long unitS = 0;
+        for (Lease other : grid.leases.open()) {
+            for (Placement paid : other.placements) {
+                long overlapS = Math.min(toS, paid.compensatedS) - Math.max(fromS, paid.toS);
+                if (paid.nodeId == cut.nodeId && overlapS > 0) {
+                    unitS += overlapS
+                            * (lastDrawnUnits(cut, other.id, paid.toS) + lastDrawnUnits(paid, lease.id, cut.toS));
+                }
+            }
+        }
+        return unitS;
+    }
+
+    /** Returns the units of a workload's draws that ended when their lender was cut. */
+    private static int lastDrawnUnits(Placement workload, long lenderId, long cutS) {
+        return workload.draws.stream()
+                .filter(draw -> draw.leaseId() == lenderId && draw.toS() == cutS)
+                .mapToInt(Draw::units)
+                .sum();
     }
 
     private static long billedUnitS(Collection<Lease> leases, long nodeId, long fromS, long toS) {
