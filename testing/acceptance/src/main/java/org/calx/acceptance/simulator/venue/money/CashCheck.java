@@ -9,18 +9,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.grid.internal.money.GridEntryType;
 import org.calx.service.internal.journal.DealId;
 import org.calx.service.internal.journal.Leg;
 import org.calx.service.internal.journal.PostedEntry;
+import org.calx.service.internal.recovery.DealHooks;
 import org.calx.service.internal.recovery.OpenItem;
 import org.calx.service.internal.recovery.OpenItems;
 import org.calx.service.internal.recovery.Recovery;
 import org.calx.service.internal.recovery.RecoveryApi.ItemDecision;
+import org.calx.service.internal.recovery.RecoveryApi.ItemState;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;
 
@@ -29,6 +33,15 @@ import org.calx.service.store.Transaction;
  * service posts them again, and nothing is paid twice. What the operator's decisions leave of that lead is the new starting point.
  */
 public final class CashCheck implements Check {
+    private static final String REPEAT_CHECK = "booked-payment-sent";
+
+    /** Counts the balances of a deal that cover all of its rejected payments between the same accounts. */
+    private static final String REJECTED_REPEATS = """
+            SELECT COUNT(*) FROM calx_deal_balance booked WHERE deal = ? AND tag = '' AND micros >= (
+                SELECT SUM(micros) FROM calx_payment WHERE document = ? AND step = 'PAY' AND reason = 'HOLD_EXCEEDED'
+                    AND account = booked.account AND to_account = booked.to_account)
+            """;
+
     private record Route(DealId deal, int payerId, int payeeId) {}
 
     private final World world;
@@ -59,8 +72,15 @@ public final class CashCheck implements Check {
 
     /** Returns the accounts whose cash waits for the decision of lost payments, or for the exchange's answer. */
     public static Set<Integer> accountsInDoubt(Transaction sql) {
+        return accountsInDoubt(sql, _ -> true);
+    }
+
+    private static Set<Integer> accountsInDoubt(Transaction sql, Predicate<OpenItem> isDoubtful) {
         Set<Integer> accountIds = new HashSet<>();
-        new OpenItems(sql).open(Recovery.PAYMENTS).forEach(item -> accountIds.addAll(item.difference.accounts()));
+        new OpenItems(sql)
+                .open(Recovery.PAYMENTS).stream()
+                        .filter(isDoubtful)
+                        .forEach(item -> accountIds.addAll(item.difference.accounts()));
         sql.query(
                         "SELECT account, to_account FROM calx_payment WHERE state = 'SENT' OR step = 'PAY' AND state <> 'DONE'",
                         row -> List.of(row.getInt(1), row.getInt(2)))
@@ -130,9 +150,29 @@ public final class CashCheck implements Check {
     @Override
     public void daily() {
         world.venue().readStore(service, sql -> {
+            checkRepeats(sql);
             compare(sql);
             return null;
         });
+    }
+
+    /** A repeat that booked payments cover moves no cash. If the exchange rejects one, only a short hold has prevented a second payment. */
+    private void checkRepeats(Transaction sql) {
+        new OpenItems(sql)
+                .open(Recovery.PAYMENTS).stream().filter(CashCheck::isBooked).forEach(item -> {
+                    String key = item.difference.key();
+                    world.tally().judged(REPEAT_CHECK);
+                    if (sql.number(REJECTED_REPEATS, key, DealHooks.number(key)) > 0) {
+                        world.violate(
+                                Promise.MONEY_IS_EXPLAINED,
+                                REPEAT_CHECK,
+                                key + " tries to make a booked payment again");
+                    }
+                });
+    }
+
+    private static boolean isBooked(OpenItem item) {
+        return item.state == ItemState.BOOKING && item.moves.isEmpty();
     }
 
     private void compare(Transaction sql) {
@@ -150,7 +190,9 @@ public final class CashCheck implements Check {
                 });
         lostMicros.keySet().forEach(route -> Stream.of(route.payerId, route.payeeId)
                 .forEach(id -> gainedMicros.putIfAbsent(id, 0L)));
-        Set<Integer> doubtfulIds = accountsInDoubt(sql);
+        // A booked item can stay open for days, but its lost payments already bound the log's lead.
+        Set<Integer> doubtfulIds = accountsInDoubt(sql, item -> !isBooked(item));
+        boolean isSettled = accountsInDoubt(sql).isEmpty();
         Map<Integer, Long> leadMicros = maxLeadMicros(sql);
         gainedMicros.forEach((id, micros) -> {
             if (doubtfulIds.contains(id)) {
@@ -173,11 +215,11 @@ public final class CashCheck implements Check {
                     heldMicros.getOrDefault(id, 0L) + lackMicros,
                     ledger.heldMicros(id, agentId),
                     0);
-            if (doubtfulIds.isEmpty()) {
+            if (isSettled) {
                 startMicros.put(id, loggedMicros - micros);
             }
         });
-        if (doubtfulIds.isEmpty()) {
+        if (isSettled) {
             lostMicros.clear();
             unrepeatedMicros.clear();
             lostFeesMicros.clear();
