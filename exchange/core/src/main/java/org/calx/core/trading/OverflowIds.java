@@ -48,7 +48,7 @@ final class OverflowIds {
     private final int[] wordsOfAccount;
     private final byte[] reservedOfAccount;
 
-    /** No stem of the account has a larger low half, which spares a search to clients that count their orders up. */
+    /** No id of the account has a larger unsigned low half, which spares a search to clients that count their orders up. */
     private final long[] largestLowOfAccount;
 
     private long[] newestOfChain;
@@ -121,7 +121,7 @@ final class OverflowIds {
 
     /** Whether the account may have an id with this low half here. Only then may {@link #find} be called. */
     boolean mayHave(int accountId, long low) {
-        return wordsOfAccount[accountId] != 0 && stem(low) <= largestLowOfAccount[accountId];
+        return wordsOfAccount[accountId] != 0 && Long.compareUnsigned(low, largestLowOfAccount[accountId]) <= 0;
     }
 
     /** Adds an id, for which there must be a shared or a reserved place. */
@@ -129,6 +129,7 @@ final class OverflowIds {
         begin(hasRoom(accountId) ? accountId : -accountId, stemHigh(high, low), stem(low), nowNs);
         append(accountId, tag(high, low, payload));
         append(accountId, orderId);
+        raiseLargestLow(accountId, low);
     }
 
     /** Whether the account's entry that was just added takes this id too. A quiet table gives each id its own time. */
@@ -144,6 +145,7 @@ final class OverflowIds {
         pages[page(next - 1)][offset(next - 1)] *= -1;
         append(accountId, tag(high, low, payload));
         append(accountId, orderId);
+        raiseLargestLow(accountId, low);
     }
 
     private void begin(int holder, long high, long low, long nowNs) {
@@ -163,7 +165,12 @@ final class OverflowIds {
         append(accountId, low);
         append(accountId, nowNs);
         append(accountId, distance << Integer.SIZE | Integer.toUnsignedLong(holder));
-        largestLowOfAccount[accountId] = Math.max(largestLowOfAccount[accountId], low);
+    }
+
+    private void raiseLargestLow(int accountId, long low) {
+        if (Long.compareUnsigned(low, largestLowOfAccount[accountId]) > 0) {
+            largestLowOfAccount[accountId] = low;
+        }
     }
 
     private void append(int accountId, long word) {
@@ -245,6 +252,8 @@ final class OverflowIds {
         reader.section("overflow ids");
         for (long end = next + reader.readLong(); next < end; ) {
             begin(reader.readInt(), reader.readLong(), reader.readLong(), reader.readLong());
+            // No id is larger than its stem.
+            raiseLargestLow(accountId(newest), get(newest, LOW));
             do {
                 append(accountId(newest), reader.readLong());
                 append(accountId(newest), reader.readLong());
