@@ -30,6 +30,7 @@ import org.calx.model.ProductSpec;
 import org.calx.model.ProtocolVersion;
 import org.calx.model.SenderRole;
 import org.calx.model.VenueLimits;
+import org.calx.supervision.audit.internal.Sha256Batch;
 
 /**
  * Trades on a throwaway exchange in memory, so that Java has loaded and compiled an order's path before the first customer takes it. It
@@ -42,6 +43,8 @@ public final class WarmUp {
     private static final int ROUNDS = 120;
 
     private static final int CALLS_UNTIL_OPTIMISED = 100_000;
+    private static final int MAX_FIELD_BYTES = 70;
+    private static final int FIELDS_PER_BATCH = 1_000;
 
     private static final int OPERATOR = 1;
     private static final int GATEWAY = 2;
@@ -97,16 +100,20 @@ public final class WarmUp {
         }
     }
 
-    /** Only optimised code uses the processor's SHA and AES instructions. Without them, the audit log costs more than the rest of an order. */
+    /** Only optimised code uses the processor's vector, SHA and AES instructions. Without them, the audit log costs more than the rest of an order. */
     private static void compileAuditPrimitives() {
         try {
             MessageDigest hash = MessageDigest.getInstance("SHA-256");
             byte[] block = hash.digest();
             Cipher salts = Cipher.getInstance("AES/CTR/NoPadding");
             salts.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(block, "AES"));
+            Sha256Batch batch = new Sha256Batch(hash);
             for (int call = 0; call < CALLS_UNTIL_OPTIMISED; call++) {
-                hash.update(salts.update(block));
-                hash.digest(block, 0, block.length);
+                hash.digest(salts.update(block));
+                batch.add(call % MAX_FIELD_BYTES, 0);
+                if (call % FIELDS_PER_BATCH == 0) {
+                    batch.hashInto(block);
+                }
             }
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException(e);
