@@ -116,7 +116,7 @@ run_exchange() {
   esac
   case $kind in
     up | upgrade)
-      tuning=$venue_options
+      tuning="$venue_options -XX:+AlwaysPreTouch"
       ! grep -qsF '[madvise]' /sys/kernel/mm/transparent_hugepage/enabled || tuning="$tuning -XX:+UseTransparentHugePages"
       ;;
     # Without a limit, the young generation grows to a third of the heap, which the demo does not need.
@@ -138,6 +138,7 @@ run_exchange() {
   case $kind in
     up | upgrade | demo | node | gateway | publisher | service | maker | broker | market | site)
       tuning="$tuning -XX:Tier0ProfileDelayFactor=5 -XX:Tier2ProfileDelayFactor=50"
+      tuning="$tuning -XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=16"
       ;;
   esac
   set -- $java_options $collector $tuning $at_the_end_of_memory $vectors $progress "$place" "-Dcalx.ui=$page" -Dcalx.launcher=true \

@@ -37,12 +37,20 @@ public record JavaCommand(String mainClass, long heapBytes) {
             "-XX:SweeperThreshold=50",
             // What survives one collection is mostly the gateway's history, which need not be copied fifteen times.
             "-XX:MaxTenuringThreshold=1",
+            // Page faults would double the pauses in which that history first fills the heap.
+            "-XX:+AlwaysPreTouch",
             // A platform thread waits for the sockets, which saves a request one change of thread.
             "-Djdk.pollerMode=1");
 
-    /** Java expects a cache to hold optimised code's profiles, and by default waits 100 to 250 times as long before it takes its own. */
+    /** For a server that starts from the ahead-of-time cache. */
     private static final List<String> PROFILING_OPTIONS = List.of(
-            "-XX:+UnlockDiagnosticVMOptions", "-XX:Tier0ProfileDelayFactor=5", "-XX:Tier2ProfileDelayFactor=50");
+            "-XX:+UnlockDiagnosticVMOptions",
+            // By default, code that the training left out waits 100 to 250 times as long to be profiled.
+            "-XX:Tier0ProfileDelayFactor=5",
+            "-XX:Tier2ProfileDelayFactor=50",
+            // Trained code is optimised after 2^14 calls instead of 2^11, which leaves out most of a start's code.
+            "-XX:Tier2InvokeNotifyFreqLog=14",
+            "-XX:Tier2BackedgeNotifyFreqLog=16");
 
     /** The command line of a process. */
     public ProcessSpec of(VenueProcess process) {
