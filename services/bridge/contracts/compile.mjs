@@ -5,7 +5,7 @@ import solc from 'solc';
 const here = (path) => new URL(path, import.meta.url);
 const read = (path) => readFileSync(here(path), 'utf8');
 const OUT = '../src/main/resources/org/calx/bridge/contracts/';
-const DEPLOYED = ['Portal', 'HashedTimeLock', 'TestDollar'];
+const DEPLOYED = ['Portal', 'HashedTimeLock', 'LeaseTimeLock', 'TestDollar'];
 const CREATED_BY_PORTAL = ['IndexFeed', 'LeaseToken', 'TitleToken'];
 
 const input = {

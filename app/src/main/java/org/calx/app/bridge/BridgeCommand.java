@@ -12,6 +12,7 @@ import java.util.function.Function;
 import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.compute.SwapCommand;
 import org.calx.app.internal.address.VenueUrl;
 import org.calx.bridge.api.ChainShapes.ChainChoice;
 import org.calx.bridge.api.Shapes.UnsignedOrder;
@@ -35,11 +36,14 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.node.ObjectNode;
 
 /** {@code calx bridge}. */
-@Command(name = "bridge", description = "Deploy the chain bridge's contracts, and sign its orders.")
+@Command(
+        name = "bridge",
+        description = "Deploy the chain bridge's contracts, and sign its orders.",
+        subcommands = SwapCommand.class)
 public final class BridgeCommand {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final List<String> CONTRACTS =
-            List.of("Portal", "IndexFeed", "LeaseToken", "TitleToken", "HashedTimeLock");
+            List.of("Portal", "IndexFeed", "LeaseToken", "TitleToken", "HashedTimeLock", "LeaseTimeLock");
 
     /** The venue to ask. */
     static final class Venue {
@@ -148,7 +152,7 @@ public final class BridgeCommand {
     void abi(
             @Parameters(
                             paramLabel = "CONTRACT",
-                            description = "Portal, IndexFeed, LeaseToken, TitleToken or HashedTimeLock.")
+                            description = "Portal, IndexFeed, LeaseToken, TitleToken, HashedTimeLock or LeaseTimeLock.")
                     String name) {
         if (!CONTRACTS.contains(name)) {
             throw new UserError(
@@ -197,8 +201,11 @@ public final class BridgeCommand {
                             required = true,
                             paramLabel = "FILE",
                             description = "The key that pays the gas. It gets no rights.")
-                    Path key) {
-        transacting(rpc, key, deployer -> System.out.println(deployer.deploy("HashedTimeLock")));
+                    Path key,
+            @Option(names = "--leases", description = "Deploy the one for leases instead of ERC-20 tokens.")
+                    boolean isForLeases) {
+        String contract = isForLeases ? "LeaseTimeLock" : "HashedTimeLock";
+        transacting(rpc, key, deployer -> System.out.println(deployer.deploy(contract)));
     }
 
     @Command(

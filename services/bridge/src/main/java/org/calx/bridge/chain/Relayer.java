@@ -43,7 +43,7 @@ public final class Relayer {
     public Relayer(Portal portal, Wallet wallet, long maxGasPriceWei) {
         this.portal = portal;
         this.wallet = wallet;
-        submitter = new Submitter(portal, wallet, maxGasPriceWei);
+        submitter = new Submitter(portal.chainId(), "the relayer", wallet, maxGasPriceWei);
     }
 
     /** Sends those that would succeed, unless a recent transaction is still waiting. @throws ChainException if no node takes it */
@@ -66,7 +66,7 @@ public final class Relayer {
         long gas = fill(nodes, orders, batch);
         if (!batch.isEmpty()) {
             sentIds = List.copyOf(batch.keySet());
-            submitter.send(nodes, raised(gas), multicall(batch.values()), nowS);
+            submitter.send(nodes, raised(gas), portal.address(), multicall(batch.values()), nowS);
         }
     }
 

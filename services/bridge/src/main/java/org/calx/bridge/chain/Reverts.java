@@ -14,7 +14,7 @@ final class Reverts {
     private static final Pattern SELECTOR = Pattern.compile("0x\\p{XDigit}{8}");
     private static final Pattern MESSAGE = Pattern.compile("\"message\":\"([^\"]*)");
     private static final Map<String, String> NAMES = Stream.of(
-                    "Portal", "IndexFeed", "LeaseToken", "TitleToken", "TestDollar")
+                    "Portal", "IndexFeed", "LeaseToken", "TitleToken", "TestDollar", "HashedTimeLock")
             .flatMap(contract -> ApiJson.MAPPER
                     .readTree(Transactor.resource(contract + ".abi.json"))
                     .valueStream())

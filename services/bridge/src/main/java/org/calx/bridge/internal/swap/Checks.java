@@ -1,0 +1,30 @@
+package org.calx.bridge.internal.swap;
+
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.bridge.chain.Abi;
+
+/** Conditions that throw a {@link UserError}. It ends the command before a swap begins, and delays a step afterwards. */
+final class Checks {
+    private Checks() {}
+
+    static void input(boolean condition, String problem) {
+        if (!condition) {
+            throw new UserError(ExitCode.USAGE, problem);
+        }
+    }
+
+    static void require(boolean condition, String problem) {
+        if (!condition) {
+            throw new UserError(ExitCode.FAILED, problem);
+        }
+    }
+
+    static String address(String name, String text) {
+        try {
+            return Abi.address(String.valueOf(text));
+        } catch (IllegalArgumentException e) {
+            throw new UserError(ExitCode.USAGE, name + " " + e.getMessage(), e);
+        }
+    }
+}
