@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.threshold.KeyShareCommand;
 import org.calx.app.operate.OperatorOptions.Reply;
 import org.calx.model.OperatorCommand;
 import org.calx.model.PublicKey;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "operator",
         description = "Add, list and remove the people and programs that sign commands.",
-        subcommands = RotateOperatorCommand.class)
+        subcommands = {RotateOperatorCommand.class, KeyShareCommand.class})
 final class OperatorsCommand {
     /** Where the new operator's key comes from. */
     static final class NewKey {

@@ -9,11 +9,14 @@ import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.SequencedClient;
+import org.calx.api.client.SigningKey;
+import org.calx.app.internal.threshold.Coordinator;
 import org.calx.app.operate.internal.KeptViews;
 import org.calx.model.VenueLimits;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.ClusterConnection;
 import org.calx.service.internal.history.JoinPoint;
+import org.calx.support.internal.threshold.SharedKeyFile;
 import org.calx.view.Detail;
 import org.calx.view.VenueMirror;
 
@@ -24,6 +27,9 @@ public final class VenueConnection implements AutoCloseable {
     /** Beyond this many events, a state image is quicker than catching up. */
     private static final long MAX_CATCH_UP_EVENTS = 200_000;
 
+    /** Null unless the key is shared. */
+    private final Coordinator holders;
+
     private final AutoCloseable lock;
     private final AutoCloseable driver;
     private final AeronEndpoint endpoint;
@@ -33,11 +39,13 @@ public final class VenueConnection implements AutoCloseable {
 
     private VenueConnection(
             VenueAccess access,
+            Coordinator holders,
             AutoCloseable lock,
             AutoCloseable driver,
             Detail detail,
             BiFunction<ExchangeClient, VenueMirror, OperatorClient> opening) {
         this.detail = detail;
+        this.holders = holders;
         this.lock = lock;
         this.driver = driver;
         endpoint = access.endpoint(driver);
@@ -49,7 +57,8 @@ public final class VenueConnection implements AutoCloseable {
                         ? Optional.empty()
                         : JoinPoint.readView(new ClusterConnection(endpoint, null, () -> false), detail));
         long after = kept.map(VenueMirror::lastSequence).orElse(recorded);
-        client = AeronExchangeClient.connect(endpoint, access.sender(), access.key(), after);
+        SigningKey key = holders == null ? access.key() : access.key().withSigner(holders);
+        client = AeronExchangeClient.connect(endpoint, access.sender(), key, after);
         try {
             if (kept.isPresent() && client instanceof SequencedClient sequenced) {
                 sequenced.venueIsAt(kept.get().venue().protocolVersion());
@@ -85,11 +94,15 @@ public final class VenueConnection implements AutoCloseable {
             VenueAccess access, Detail detail, BiFunction<ExchangeClient, VenueMirror, OperatorClient> opening) {
         AutoCloseable lock = access.lock();
         AutoCloseable driver = null;
+        Coordinator holders = null;
         try {
+            if (access.key() != null && access.key().externalSigner().orElse(null) instanceof SharedKeyFile shared) {
+                holders = Coordinator.gather(shared, access.sender());
+            }
             driver = access.driver();
-            return new VenueConnection(access, lock, driver, detail, opening);
+            return new VenueConnection(access, holders, lock, driver, detail, opening);
         } catch (RuntimeException e) {
-            CloseHelper.quietCloseAll(driver, lock);
+            CloseHelper.quietCloseAll(holders, driver, lock);
             throw e;
         }
     }
@@ -109,6 +122,6 @@ public final class VenueConnection implements AutoCloseable {
     public void close() {
         CloseHelper.quietClose(client);
         KeptViews.keep(detail, operator.venue());
-        CloseHelper.quietCloseAll(driver, lock);
+        CloseHelper.quietCloseAll(holders, driver, lock);
     }
 }

@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "audit",
         description = "Verify receipts and the audit log, trace an order, or run a witness.",
-        subcommands = LiabilitiesCommand.class)
+        subcommands = {LiabilitiesCommand.class, SignersCommand.class})
 public final class AuditCommand {
     private static final String KEY = "The log's verifier key, or a file that holds it.";
 

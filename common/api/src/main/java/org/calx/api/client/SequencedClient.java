@@ -94,7 +94,7 @@ public final class SequencedClient extends CommandSender {
         this.log = log;
         this.feed = feed;
         this.clock = clock;
-        this.signature = key == null ? null : new CommandSignature(key);
+        this.signature = key == null ? null : new CommandSignature(key, log);
         this.window = new CommandWindow(resendAfterNs, writer);
         this.forwarded = new ForwardedCommands(resendAfterNs, writer);
     }
@@ -279,7 +279,7 @@ public final class SequencedClient extends CommandSender {
             }
             CompletableFuture<CommandOutcome> future = signature == null
                     ? window.add(encoder.buffer(), length, bounds)
-                    : window.add(signature.buffer(), signature.sign(encoder.buffer(), length), bounds);
+                    : window.add(signature.buffer(), signature.sign(encoder.buffer(), length, bounds, clock), bounds);
             window.sendNew(log, clock.nanoTime());
             return future;
         }

@@ -16,7 +16,9 @@ import java.security.spec.X509EncodedKeySpec;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import org.calx.api.internal.KeyDevices;
 import org.calx.api.internal.env.Environment;
@@ -26,7 +28,7 @@ import org.calx.model.PublicKey;
 /**
  * An Ed25519 key that signs commands (RFC 8032). In a file it is PKCS 8 in PEM, as {@code openssl genpkey -algorithm
  * ed25519} writes it; the file must belong to its owner alone. A file may instead name a key in a PKCS #11 device
- * by its URI, if the module {@code support} is on the class path.
+ * by its URI, or a key that several people share, if the module {@code support} is on the class path.
  */
 public final class SigningKey {
     /** Bytes of a signature. */
@@ -40,7 +42,7 @@ public final class SigningKey {
     /** What comes before the 32 bytes of a public key in the X.509 form (RFC 8410). */
     private static final byte[] X509_HEAD = HexFormat.of().parseHex("302a300506032b6570032100");
 
-    private static final Pattern DEVICE_URI = Pattern.compile("(?i)\\uFEFF?\\s*pkcs11:");
+    private static final Pattern DEVICE_URI = Pattern.compile("(?i)\\uFEFF?\\s*(pkcs11|frost):");
 
     /** Exactly one of these two is null. */
     private final PrivateKey privateKey;
@@ -126,6 +128,16 @@ public final class SigningKey {
         DurableFiles.createFolders(file.toAbsolutePath().getParent());
         String base64 = Base64.getMimeEncoder().encodeToString(privateKey.getEncoded());
         DurableFiles.createPrivate(file, BEGIN + "\n" + base64 + "\n" + END + "\n");
+    }
+
+    /** Returns what signs for a key whose private half is elsewhere. Internal: not a supported API. */
+    public Optional<UnaryOperator<byte[]>> externalSigner() {
+        return Optional.ofNullable(device).map(KeyDevices.Key::signer);
+    }
+
+    /** Returns the same public key with another source of signatures. Internal: not a supported API. */
+    public SigningKey withSigner(UnaryOperator<byte[]> signer) {
+        return new SigningKey(new KeyDevices.Key(publicKey, signer));
     }
 
     /** The key that verifies what this one signs. */

@@ -14,8 +14,14 @@ public interface KeyDevices {
      */
     record Key(PublicKey publicKey, UnaryOperator<byte[]> signer) {}
 
+    /** A signer that may take longer than an idle session with the log lasts. */
+    interface SlowSigner extends UnaryOperator<byte[]> {
+        /** Sets what the signing thread runs repeatedly while it waits. */
+        void whileWaiting(Runnable action);
+    }
+
     /**
-     * The key that a file names by a PKCS #11 URI.
+     * The key that a file names by a PKCS #11 URI, or by the mailbox of its holders.
      *
      * @throws IOException if it cannot be found; the message names the file
      */

@@ -74,6 +74,7 @@ final class AuditMethods {
     AuditMethods(Desk desk) {
         ServiceMethods<Transaction> methods = desk.methods();
         this.desk = desk;
+        SignerMethods.register(desk);
         methods.blocking(
                 ServiceMethods.query("get_checkpoint", Access.PUBLIC, "Returns the audit log's newest checkpoint.")
                         .params(Since.class)

@@ -202,6 +202,7 @@ public final class PeopleArea implements Area {
         list.accept(
                 "only owners write to hedge books, and their keys never end",
                 methods("private/analytics.", "decide_orphans"));
+        list.accept("shared keys sign in another program", methods("private/supervision.", "record_signers"));
         list.accept("no KYC vendor is simulated", methods("public/supervision.", "kyc_decision"));
         list.accept(
                 "simulated customers have no chats to import",
