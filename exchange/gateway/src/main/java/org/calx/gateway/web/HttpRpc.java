@@ -68,7 +68,8 @@ public final class HttpRpc implements HttpService {
                 inside.waiting().give(session.address(), size);
             }
         } else {
-            send(response, Dispatcher.error(new RpcException(ErrorCode.BUSY, "too many answers are not read")));
+            // The request has run, so the error must leave its outcome open.
+            send(response, Dispatcher.error(new RpcException(ErrorCode.TIMEOUT, "too many answers are not read")));
         }
         inside.dispatcher().pause(session);
     }
