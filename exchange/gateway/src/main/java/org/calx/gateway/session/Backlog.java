@@ -29,6 +29,7 @@ final class Backlog {
     private int takenOfFirst;
     private long bytes;
     private long sharedBytes;
+    private int inputBytes;
     private int encodingBytes;
 
     /** Of the frames whose end the link has taken, but may not have written. */
@@ -72,7 +73,7 @@ final class Backlog {
      * @return whether what waits is within all bounds
      */
     boolean reserve() {
-        long needed = Math.max(0, bytes - (isBlocked ? FREE_BYTES : BATCH_BYTES));
+        long needed = inputBytes + Math.max(0, bytes - (isBlocked ? FREE_BYTES : BATCH_BYTES));
         if (needed < sharedBytes) {
             shares.give(address, sharedBytes - needed);
         } else if (needed > sharedBytes && !shares.take(address, needed - sharedBytes)) {
@@ -80,6 +81,12 @@ final class Backlog {
         }
         sharedBytes = needed;
         return frames.size() <= maxMessages && bytes - encodingBytes <= maxBytes;
+    }
+
+    /** Counts this much input in the address's share too, and returns whether it fits. */
+    boolean reserveInput(int newBytes) {
+        inputBytes = newBytes;
+        return reserve();
     }
 
     /** Whether gathering more could make a client that reads look slow. */
@@ -152,6 +159,7 @@ final class Backlog {
     /** Drops everything, and gives the share back. */
     void release() {
         frames.clear();
+        inputBytes = 0;
         bytes = 0;
         reserve();
     }

@@ -24,6 +24,9 @@ final class Inbound {
     /** A socket that waits longer for its turn leaves the selector, or a flood would make each pass report all sockets. */
     private static final int MAX_NOTICES = 8;
 
+    /** What the parser keeps between messages. */
+    private static final int FREE_BYTES = 16 * 1_024;
+
     private static final int FRAMES_PER_TURN = 16;
     private static final int BYTES_PER_TURN = 8 * 1_024;
     private static final long PAUSE_WHEN_CLOSING_NS = 1_000_000;
@@ -39,6 +42,7 @@ final class Inbound {
     private IncomingText parts;
 
     private int notices;
+    private int reservedBytes;
     private boolean hasTurn;
     private boolean isReadable;
     private boolean isHeld;
@@ -56,6 +60,7 @@ final class Inbound {
     /** The socket may have input. Most clients send nothing while they are held, so it is watched until one does. */
     void onReady() {
         isReadable = true;
+        reserveMemory();
         if (isHeld || isOver || hasTurn && ++notices > MAX_NOTICES) {
             link.watchInput(false);
         } else {
@@ -80,6 +85,21 @@ final class Inbound {
         isOver = true;
     }
 
+    /** Relays have too many clients for each to hold a message of the max length, so long input counts in the address's share. */
+    private void reserveMemory() {
+        int heldBytes = frames.bytes().length
+                + link.queuedInputBytes()
+                + (parts == null ? 0 : parts.length() * Character.BYTES);
+        int neededBytes = Math.max(0, heldBytes - FREE_BYTES);
+        boolean isRelayed = connection.requests() == null || link.takesSingleFrames();
+        if (neededBytes != reservedBytes && isRelayed && !isOver) {
+            reservedBytes = neededBytes;
+            if (!connection.outbound().reserveInput(neededBytes)) {
+                connection.endInput(WsCloseCodes.VIOLATED_POLICY, "too much input waits");
+            }
+        }
+    }
+
     private void queueTurn() {
         if (!hasTurn) {
             hasTurn = true;
@@ -93,7 +113,9 @@ final class Inbound {
         notices = 0;
         try {
             link.watchInput(!isHeld && !isOver);
-            return takeFrames();
+            int count = takeFrames();
+            reserveMemory();
+            return count;
         } catch (WsCloseException e) {
             connection.endInput(e.closeCode(), e.getMessage());
         } catch (CharacterCodingException _) {

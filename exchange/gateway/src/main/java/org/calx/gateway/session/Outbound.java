@@ -78,6 +78,11 @@ final class Outbound {
         }
     }
 
+    /** Whether the address's share has room for this much input besides the output. */
+    boolean reserveInput(int bytes) {
+        return isOver ? bytes == 0 : backlog.reserveInput(bytes);
+    }
+
     private void checkBounds() {
         if (!backlog.reserve() && !isClosing) {
             backlog.dropUnwritten();

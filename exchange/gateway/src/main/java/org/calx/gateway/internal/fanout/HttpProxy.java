@@ -11,8 +11,12 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.Flow;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import org.calx.gateway.session.Shares;
 
 /** Passes a relay's HTTP requests upstream: the page, calls and bulk data. */
 final class HttpProxy {
@@ -21,9 +25,31 @@ final class HttpProxy {
     private static final Pattern OWN_HEADERS = Pattern.compile(
             "(?i)connection|keep-alive|upgrade|expect|host|te|http2-settings|content-length|(accept|transfer)-encoding|x-forwarded-for");
 
-    private HttpProxy() {}
+    /** Each open request takes one of the gateway's connections, which its own clients need too. */
+    private static final int MAX_OPEN_REQUESTS = 512;
 
-    static void pass(Upstream upstream, String address, ServerRequest request, ServerResponse response)
+    private final Shares places;
+
+    HttpProxy(int maxClients) {
+        places = new Shares(Math.min(maxClients, MAX_OPEN_REQUESTS));
+    }
+
+    void pass(Upstream upstream, String address, ServerRequest request, ServerResponse response)
+            throws IOException, InterruptedException {
+        if (!places.take(address, 1)) {
+            response.status(Status.SERVICE_UNAVAILABLE_503)
+                    .header(HeaderNames.RETRY_AFTER, "1")
+                    .send("too many open requests\n");
+            return;
+        }
+        try {
+            exchange(upstream, address, request, response);
+        } finally {
+            places.give(address, 1);
+        }
+    }
+
+    private static void exchange(Upstream upstream, String address, ServerRequest request, ServerResponse response)
             throws IOException, InterruptedException {
         HttpResponse<InputStream> answer;
         try {
@@ -43,13 +69,14 @@ final class HttpProxy {
                 response.header(HeaderNames.create(name), values.toArray(String[]::new));
             }
         });
+        answer.headers().firstValueAsLong("content-length").ifPresent(response::contentLength);
         try (InputStream body = answer.body()) {
             byte[] start = body.readNBytes(Packet.WINDOW_BYTES);
             if (start.length < Packet.WINDOW_BYTES) {
                 response.send(start);
                 return;
             }
-            answer.headers().firstValueAsLong("content-length").ifPresent(response::contentLength);
+
             // Left open after a failure, so that a part of an answer does not look complete.
             OutputStream out = response.outputStream();
             out.write(start);
@@ -66,11 +93,35 @@ final class HttpProxy {
         request.headers().stream()
                 .filter(header -> !OWN_HEADERS.matcher(header.name()).matches())
                 .forEach(header -> copy.header(header.name(), header.values()));
-        long bytes = request.headers().contentLength().orElse(0);
-        HttpRequest.BodyPublisher body = request.content().hasEntity()
-                ? BodyPublishers.ofInputStream(request.content()::inputStream)
-                : BodyPublishers.noBody();
-        copy.method(request.prologue().method().text(), bytes > 0 ? BodyPublishers.fromPublisher(body, bytes) : body);
+        copy.method(request.prologue().method().text(), new SingleUseBody(request));
         return copy.header("X-Forwarded-For", address).timeout(TIMEOUT).build();
+    }
+
+    /**
+     * The JDK repeats a GET whose answer is lost, but a GET can enter an order. It asks for the length before each attempt, which is the
+     * only place to stop the second one.
+     */
+    private static final class SingleUseBody implements HttpRequest.BodyPublisher {
+        private final ServerRequest request;
+        private final AtomicBoolean isUsed = new AtomicBoolean();
+
+        SingleUseBody(ServerRequest request) {
+            this.request = request;
+        }
+
+        @Override
+        public long contentLength() {
+            if (isUsed.getAndSet(true)) {
+                throw new IllegalStateException("the request was sent already");
+            }
+            return request.content().hasEntity()
+                    ? request.headers().contentLength().orElse(-1)
+                    : 0;
+        }
+
+        @Override
+        public void subscribe(Flow.Subscriber<? super ByteBuffer> subscriber) {
+            BodyPublishers.ofInputStream(request.content()::inputStream).subscribe(subscriber);
+        }
     }
 }

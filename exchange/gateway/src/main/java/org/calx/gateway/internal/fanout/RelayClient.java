@@ -59,6 +59,9 @@ final class RelayClient implements Receiver {
 
     private boolean isPinged;
     private boolean isInUnits;
+    /** Whether the gateway serves all new channels, since they may be in units. It stays so, or a channel could come twice. */
+    private boolean isUnshared;
+
     private Consumer<JsonNode> awaitedAnswer;
 
     RelayClient(Connection connection, SharedFeed feed, RateLimiter rates, Sockets sockets) {
@@ -75,12 +78,13 @@ final class RelayClient implements Receiver {
         ObjectNode request = parse(text);
         String method = request.path("method").stringValue("");
         try {
+            if (!upstream.admit(connection.address(), length)) {
+                throw new RpcException(ErrorCode.BUSY, "too many requests wait");
+            }
             if (OWN_METHODS.matcher(method).matches()) {
                 setAnswering(true);
                 rates.count(connection.address(), Weight.QUERY);
                 serve(method.substring(method.lastIndexOf('/') + 1), request);
-            } else if (upstream.isCongested()) {
-                throw new RpcException(ErrorCode.BUSY, "too many requests wait");
             } else {
                 forward(WsOpCode.TEXT, text);
             }
@@ -132,8 +136,9 @@ final class RelayClient implements Receiver {
 
     /** The gateway gets the names that are no shared channel: an account's, those in units, and those that do not exist. */
     private void subscribe(ObjectNode request, List<String> names) {
+        isUnshared |= isInUnits || request.path("params").has("access_token");
         List<String> publicNames = names.stream()
-                .filter(name -> isInUnits ? subscriptions.has(name) : !name.startsWith("user."))
+                .filter(name -> isUnshared ? subscriptions.has(name) : !name.startsWith("user."))
                 .toList();
         subscriptions.add(publicNames).thenAccept(shared -> {
             ArrayNode others = request.withObjectProperty("params").putArray("channels");
@@ -218,7 +223,8 @@ final class RelayClient implements Receiver {
             case FRAME -> takeFrame(packet.body());
             case CREDIT -> addUnread(-Integer.parseInt(packet.text()));
             case UNITS -> isInUnits = Boolean.parseBoolean(packet.text());
-            case END -> connection.close(WsCloseCodes.TRY_AGAIN_LATER, "the gateway has no room for this connection");
+            case END ->
+                connection.close(WsCloseCodes.TRY_AGAIN_LATER, "the gateway has cut this connection, or is full");
             default -> {}
         }
     }

@@ -61,6 +61,7 @@ public final class RelayServer implements AutoCloseable {
     private final CompletableFuture<String> ended = new CompletableFuture<>();
     private final ConnectionCount count;
     private final RateLimiter rates;
+    private final HttpProxy proxy;
     private final WebPort port;
     /** Null unless the upstream is ready. */
     private volatile SharedFeed feed;
@@ -71,14 +72,16 @@ public final class RelayServer implements AutoCloseable {
         GatewayLimits limits = settings.limits();
         count = new ConnectionCount(limits.maxConnections());
         rates = new RateLimiter(limits, Environment::nanoTime);
+        proxy = new HttpProxy(limits.maxConnections());
         Router router = Router.builder()
                 .addRouting(HttpRouting.builder().any(this::serveHttp))
                 .addRouting(WsRouting.builder().endpoint(PATH, new WsListener() {}))
                 .build();
         WebSocketUpgrade upgrade =
                 new WebSocketUpgrade(WsConfig.create(), settings.exposure(), this::accept, limits.maxMessageBytes());
-        port = new WebPort(
-                settings.http().host(), settings.http().port(), new Door(upgrade, limits.maxConnections()), router);
+        // WebSockets leave these places once they are open, so a relay needs half of what a gateway has.
+        Door places = new Door(upgrade, limits.maxConnections() / 2);
+        port = new WebPort(settings.http().host(), settings.http().port(), places, router);
         settings.tls().ifPresent(pem -> port.useTls(pem.files().read().sslContext()));
         port.start();
         if (!port.isRunning()) {
@@ -98,7 +101,7 @@ public final class RelayServer implements AutoCloseable {
         } else {
             String address =
                     settings.exposure().clientAddress(request.remotePeer().host(), request.headers());
-            HttpProxy.pass(source.upstream, address, request, response);
+            proxy.pass(source.upstream, address, request, response);
         }
     }
 
@@ -173,6 +176,10 @@ public final class RelayServer implements AutoCloseable {
             return e.toString();
         }
         upstream.ready.thenRun(() -> {
+            if (upstream.ended.isDone()) {
+                // After a long pause of the loop, the next upstream may be ready already.
+                return;
+            }
             feed = new SharedFeed(upstream);
             LOG.log(System.Logger.Level.INFO, "the relay follows {0}", origin);
             upstream.ended.thenRunAsync(this::closeClients, this::post);

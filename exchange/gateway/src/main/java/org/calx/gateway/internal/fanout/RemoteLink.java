@@ -22,6 +22,7 @@ final class RemoteLink implements Link {
     private Sockets sockets;
     private Runnable onReady = () -> {};
     private int readBytes;
+    private int queuedBytes;
     private boolean isInUnits;
     private boolean isEnded;
     private boolean isWaiting;
@@ -37,6 +38,7 @@ final class RemoteLink implements Link {
             end(SessionEnd.valueOf(packet.text()));
         } else if (packet.kind() == Kind.FRAME) {
             input.add(ByteBuffer.wrap(packet.body()));
+            queuedBytes += packet.body().length;
             onReady.run();
         }
     }
@@ -69,12 +71,18 @@ final class RemoteLink implements Link {
         if (!next.position(next.position() + bytes).hasRemaining()) {
             input.remove();
         }
+        queuedBytes -= bytes;
         readBytes += bytes;
         if (readBytes >= Packet.WINDOW_BYTES / 2) {
             follower.send(Packet.of(Kind.CREDIT, stream, readBytes));
             readBytes = 0;
         }
         return bytes;
+    }
+
+    @Override
+    public int queuedInputBytes() {
+        return queuedBytes;
     }
 
     @Override

@@ -11,8 +11,12 @@ import java.util.function.Consumer;
 import org.calx.api.internal.env.Environment;
 import org.calx.gateway.internal.fanout.Packet.Kind;
 import org.calx.gateway.internal.io.Feed;
+import org.calx.gateway.rate.Rate;
 import org.calx.gateway.rpc.ErrorCode;
+import org.calx.gateway.rpc.Method.Weight;
 import org.calx.gateway.rpc.RpcException;
+import org.calx.gateway.session.GatewayLimits;
+import org.calx.gateway.session.RateLimiter;
 import org.calx.gateway.session.Shares;
 import org.calx.model.SessionEnd;
 
@@ -23,10 +27,18 @@ final class SharedFeed implements Feed {
     /** Each channel costs the gateway work, and clients can make up names. */
     private static final int MAX_CHANNELS = 20_000;
 
+    /** An address may open so many channels, since their packets delay the requests of all clients. */
+    private static final Rate OPENINGS = new Rate(2_000, 500);
+
+    private static final int HEAP_BYTES_PER_SUBSCRIPTION = 1_024;
+
     final Upstream upstream;
 
     private final Map<String, Channel> channels = new HashMap<>();
     private final Shares openers = new Shares(MAX_CHANNELS);
+    private final Shares subscriptions = new Shares(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_SUBSCRIPTION);
+    private final RateLimiter openings =
+            new RateLimiter(GatewayLimits.defaults().withRates(OPENINGS, OPENINGS, OPENINGS), Environment::nanoTime);
 
     SharedFeed(Upstream upstream) {
         this.upstream = upstream;
@@ -39,15 +51,25 @@ final class SharedFeed implements Feed {
         return new Tap(channel.content, channel::snapshot, () -> channel.remove(updates));
     }
 
-    /** The same for a client, whose address has a share of the channels. */
+    /** The same for a client, whose address has a share of the channels and of the subscriptions. */
     Tap open(String name, Consumer<byte[]> updates, String address) {
         if (!channels.containsKey(name)) {
+            openings.count(address, Weight.QUERY);
             if (!openers.take(address, 1)) {
                 throw new RpcException(ErrorCode.BUSY, "the address has its share of the relay's channels");
             }
             channels.computeIfAbsent(name, Channel::new).onEnd = () -> openers.give(address, 1);
         }
-        return open(name, updates);
+        Tap tap = open(name, updates);
+        if (!subscriptions.take(address, 1)) {
+            tap.close().run();
+            throw new RpcException(ErrorCode.BUSY, "the address has its share of the relay's channels");
+        }
+        Channel channel = channels.get(name);
+        return new Tap(tap.content(), tap.snapshot(), () -> {
+            subscriptions.give(address, 1);
+            channel.remove(updates);
+        });
     }
 
     private final class Channel {

@@ -11,11 +11,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.calx.api.internal.env.Environment;
 import org.calx.gateway.internal.fanout.Packet.Kind;
 import org.calx.gateway.internal.io.SocketLoop;
+import org.calx.gateway.session.Shares;
 import org.calx.gateway.web.WebSocketUpgrade;
 import org.calx.model.SessionEnd;
 
@@ -33,7 +33,7 @@ final class Upstream implements WebSocket.Listener {
 
     private final SocketLoop loop;
     private final Map<Long, Consumer<Packet>> streams = new HashMap<>();
-    private final AtomicLong queuedBytes = new AtomicLong();
+    private final Shares queuedBytes = new Shares(2L * Packet.CONGESTED_BYTES);
     private ByteArrayOutputStream parts = new ByteArrayOutputStream();
     private CompletableFuture<WebSocket> sent;
     private long lastStream;
@@ -77,10 +77,8 @@ final class Upstream implements WebSocket.Listener {
     /** Queues a packet. The result completes when it is written. Any thread may call it. */
     synchronized CompletableFuture<?> send(Packet packet) {
         byte[] bytes = packet.encode();
-        queuedBytes.addAndGet(bytes.length);
         sent = sent.thenCompose(socket -> socket.sendBinary(ByteBuffer.wrap(bytes), true))
                 .whenComplete((socket, failure) -> {
-                    queuedBytes.addAndGet(-bytes.length);
                     if (failure != null) {
                         onError(socket, failure.getCause());
                     }
@@ -88,8 +86,13 @@ final class Upstream implements WebSocket.Listener {
         return sent;
     }
 
-    boolean isCongested() {
-        return queuedBytes.get() > Packet.CONGESTED_BYTES;
+    /** Counts a request in its address's share until the packets ahead of it are written. False if that share is full. */
+    synchronized boolean admit(String address, int bytes) {
+        boolean hasRoom = queuedBytes.take(address, bytes);
+        if (hasRoom) {
+            sent = sent.whenComplete((_, _) -> queuedBytes.give(address, bytes));
+        }
+        return hasRoom;
     }
 
     @Override

@@ -22,6 +22,11 @@ public interface Link {
     /** Whether it holds input of which there will be no further notice. */
     boolean hasUnread();
 
+    /** The input that waits in memory, apart from buffers of a fixed size. */
+    default int queuedInputBytes() {
+        return 0;
+    }
+
     /** Sets whether input is reported. */
     default void watchInput(boolean isWatched) {}
 
