@@ -38,8 +38,9 @@ public final class RelayFleet implements AutoCloseable {
             ProcessBuilder relay =
                     new ProcessBuilder(launcher.toString(), "cluster", "gateway", "run", "--config", file.toString());
             relay.environment().putAll(Map.of("CALX_BUILD", "never", "CALX_JAVA_OPTS", JVM));
-            processes.add(
-                    relay.redirectErrorStream(true).redirectOutput(log.toFile()).start());
+            processes.add(relay.redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .redirectOutput(log.toFile())
+                    .start());
             ports.add(awaitReady(log));
         }
     }

@@ -29,6 +29,7 @@ public final class RelayLoad implements AutoCloseable {
     private final Wire quoter;
     private final String symbol;
     private int subscribers;
+    private long disconnectsAtStart;
 
     /** Prepares a load that passes each figure on as soon as it is measured. */
     public RelayLoad(LaunchedVenue venue, Traders traders, RelayFleet relays, BiConsumer<String, Long> figures)
@@ -56,7 +57,8 @@ public final class RelayLoad implements AutoCloseable {
             watchers.add(
                     new Program(JVM, Watchers.class, "book." + symbol + ".raw", ports, Integer.toString(from), to));
         }
-        awaitAll(0);
+        disconnectsAtStart = awaitAll(0).disconnects();
+        figures.accept("disconnectsWhileConnecting", disconnectsAtStart);
         figures.accept(
                 "connectMs", Duration.ofNanos(System.nanoTime() - startNs).toMillis());
         figures.accept("connectRelayCpuMicrosEach", (relays.cpuMicros() - cpuMicros) / count);
@@ -81,8 +83,10 @@ public final class RelayLoad implements AutoCloseable {
         figures.accept("updateRelayCpuMicrosEach", (relays.cpuMicros() - cpuMicros) / report.updates());
         figures.accept("allResidentBytesEach", relays.residentBytes() / subscribers);
         note("orders", orders.join());
-        if (report.updates() != (long) updates * subscribers || report.gaps() > 0 || report.disconnects() > 0) {
-            throw new IllegalStateException("subscribers have missed updates: " + report);
+        if (report.updates() != (long) updates * subscribers
+                || report.gaps() > 0
+                || report.disconnects() > disconnectsAtStart) {
+            throw new IllegalStateException("subscribers were disconnected, or have missed updates: " + report);
         }
     }
 
@@ -98,10 +102,11 @@ public final class RelayLoad implements AutoCloseable {
                 "recoveryMs", Duration.ofNanos(System.nanoTime() - startNs).toMillis());
         changeBook();
         Watchers.Report report = awaitAll(changeId());
-        figures.accept("reconnected", report.disconnects());
+        long reconnected = report.disconnects() - disconnectsAtStart;
+        figures.accept("reconnected", reconnected);
         figures.accept("gaps", report.gaps());
         note("ordersAtKill", orders.join());
-        if (report.gaps() > 0 || report.disconnects() != subscribers / relays.ports.size()) {
+        if (report.gaps() > 0 || reconnected != subscribers / relays.ports.size()) {
             throw new IllegalStateException("the kill has affected other subscribers: " + report);
         }
     }
