@@ -30,7 +30,7 @@ const MODULES = {
 };
 /** Only the command line and programs get the answers of these. */
 const NOT_FOR_THE_PAGE =
-  /\/(cli|green|serve|relay|binary|apidoc)\/|\/gateway\/(?!auth\/|.*(Key|Params|Guesses|ServiceLink|Dispatcher|RpcException|Funds|Withdraw|Hold|Guarantee|LeaderWatch|Terminal))[\w/]+\.java/;
+  /\/(cli|green|serve|relay|binary|apidoc|swap)\/|\/gateway\/(?!auth\/|.*(Key|Params|Guesses|ServiceLink|Dispatcher|RpcException|Funds|Withdraw|Hold|Guarantee|LeaderWatch|Terminal))[\w/]+\.java/;
 const IS_ERROR = /(^|\.)(because|invalid|ofParam|require\w*|RpcException|note|Refusal|Difference\.of|withRemedies)$/;
 const IS_NOT_SHOWN =
   /^@|MethodSpec|(^|\.)(log|example|ApiError|releasedAs|compile|Illegal\w+|\w*IOException|index|query|command)$/;

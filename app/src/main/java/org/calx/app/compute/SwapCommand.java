@@ -3,12 +3,13 @@ package org.calx.app.compute;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -121,7 +122,7 @@ public final class SwapCommand {
                     nodes,
                     rpc(),
                     folder,
-                    InstantSource.system(),
+                    Environment.clock(),
                     grace,
                     maxGasPriceGwei * WEI_PER_GWEI);
         }
@@ -134,7 +135,7 @@ public final class SwapCommand {
                     return outcome.get();
                 }
                 watcher.notes().stream().filter(note -> !shown.contains(note)).forEach(System.err::println);
-                Thread.sleep(every);
+                Waits.sleep(every);
             }
         }
     }
