@@ -95,12 +95,12 @@ public final class GuestScripts {
             kept=0
             while :; do
               # The host's file server holds a descriptor for each file that this kernel remembers.
-              read -r inodes _ </proc/sys/fs/inode-nr
+              inodes=$(busybox cut -f1 /proc/sys/fs/inode-nr)
               [ $inodes -ge $kept ] || kept=$inodes
               if [ $((inodes - kept)) -gt $((max_files / 4)) ]; then
                 busybox sync
                 echo 3 >/proc/sys/vm/drop_caches
-                read -r kept _ </proc/sys/fs/inode-nr
+                kept=$(busybox cut -f1 /proc/sys/fs/inode-nr)
               fi
               [ ! -e /run/job.pid ] || read -r pid </run/job.pid
               set -- /proc/$pid/root/proc/[0-9]*
