@@ -23,6 +23,7 @@ import org.calx.bridge.chain.Portal;
 import org.calx.bridge.chain.Rules;
 import org.calx.bridge.chain.Transactor;
 import org.calx.bridge.chain.Wallet;
+import org.calx.bridge.internal.swap.LockContract;
 import org.calx.bridge.tool.Cosigner;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.Rpc;
@@ -204,8 +205,15 @@ public final class BridgeCommand {
                     Path key,
             @Option(names = "--leases", description = "Deploy the one for leases instead of ERC-20 tokens.")
                     boolean isForLeases) {
-        String contract = isForLeases ? "LeaseTimeLock" : "HashedTimeLock";
-        transacting(rpc, key, deployer -> System.out.println(deployer.deploy(contract)));
+        LockContract contract = isForLeases ? LockContract.LEASES : LockContract.TOKENS;
+        transacting(rpc, key, deployer -> {
+            String address = contract.deploy(deployer);
+            System.out.println(address);
+            if (!address.equals(contract.address())) {
+                System.err.println("calx bridge swap cannot use it, since this chain lacks the deployment proxy "
+                        + LockContract.PROXY);
+            }
+        });
     }
 
     @Command(

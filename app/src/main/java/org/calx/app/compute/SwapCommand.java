@@ -18,6 +18,7 @@ import org.calx.bridge.chain.HttpNode;
 import org.calx.bridge.chain.Node;
 import org.calx.bridge.chain.Wallet;
 import org.calx.bridge.internal.swap.Asset;
+import org.calx.bridge.internal.swap.LockContract;
 import org.calx.bridge.internal.swap.Offer;
 import org.calx.bridge.internal.swap.Outcome;
 import org.calx.bridge.internal.swap.Role;
@@ -166,8 +167,11 @@ public final class SwapCommand {
             if (redeemAccountId.isPresent() && (redeemAccountId.get() < 1 || get.kind() != Asset.Kind.LEASE)) {
                 throw new UserError(ExitCode.USAGE, "--redeem-for needs an account's number, and a lease in --get");
             }
+            String redemption = redeemAccountId
+                    .map(id -> "\nAccount " + id + " gets the lease's machines, which cannot be undone.")
+                    .orElse("");
             Watcher watcher = begin(
-                    trader, Asset.parse(giveText), get, terms -> terminal().confirm(terms, "Swap?"));
+                    trader, Asset.parse(giveText), get, terms -> terminal().confirm(terms + redemption, "Swap?"));
             redeemAccountId.ifPresent(watcher::redeemFor);
             return watcher;
         }
@@ -184,18 +188,6 @@ public final class SwapCommand {
         private String takerAccount;
 
         @Option(
-                names = "--give-locks",
-                paramLabel = "ADDRESS",
-                description = "The lock contract for what you give, unless it is cash.")
-        private String giveLocks;
-
-        @Option(
-                names = "--get-locks",
-                paramLabel = "ADDRESS",
-                description = "The lock contract for what you get, unless it is cash.")
-        private String getLocks;
-
-        @Option(
                 names = "--time-lock",
                 defaultValue = "12h",
                 paramLabel = "DURATION",
@@ -207,8 +199,10 @@ public final class SwapCommand {
         Watcher begin(Trader trader, Asset give, Asset get, Consumer<String> confirm) {
             long takerDeadlineS = trader.clock().instant().plus(timeLock).getEpochSecond();
             long makerDeadlineS = takerDeadlineS + timeLock.toSeconds();
-            Offer.Leg own = new Offer.Leg(give, giveLocks, maker(trader, give), taker(give), makerDeadlineS);
-            Offer.Leg other = new Offer.Leg(get, getLocks, taker(get), maker(trader, get), takerDeadlineS);
+            Offer.Leg own = new Offer.Leg(
+                    give, LockContract.of(give).address(), maker(trader, give), taker(give), makerDeadlineS);
+            Offer.Leg other =
+                    new Offer.Leg(get, LockContract.of(get).address(), taker(get), maker(trader, get), takerDeadlineS);
             Watcher watcher = trader.offer(file, own, other, confirm);
             System.err.println("Send a copy of " + file + " to the taker, who runs calx bridge swap accept.");
             return watcher;
@@ -253,7 +247,11 @@ public final class SwapCommand {
 
         @Override
         Watcher start(Trader trader) {
-            return trader.follow(Offer.read(file), role);
+            Offer offer = Offer.read(file);
+            Watcher watcher = trader.follow(offer, role);
+            Offer.Leg owed = role == Role.MAKER ? offer.taker() : offer.maker();
+            System.err.println("Watching only for " + owed.recipient() + ", who gets " + owed.asset() + ".");
+            return watcher;
         }
     }
 }

@@ -58,13 +58,11 @@ class SwapCommandTest {
         String lease = "lease:1:" + leases + ":7";
         String price = "token:8453:" + dollar + ":150.50";
         Path key = folder.resolve("alice");
-        String leaseLocks = Calx.output("bridge", "deploy-locks", "--leases", "--rpc", one.url(), "--key", key)
-                .strip();
-        String tokenLocks = Calx.output("bridge", "deploy-locks", "--rpc", two.url(), "--key", key)
-                .strip();
+        Calx.output("bridge", "deploy-locks", "--leases", "--rpc", one.url(), "--key", key);
+        Calx.output("bridge", "deploy-locks", "--rpc", two.url(), "--key", key);
         file = folder.resolve("swap.json");
-        offer = "offer --give %s --get %s --taker %s --give-locks %s --get-locks %s"
-                .formatted(lease, price, bob.wallet().address(), leaseLocks, tokenLocks);
+        offer = "offer --give %s --get %s --taker %s"
+                .formatted(lease, price, bob.wallet().address());
         accept = "accept --give %s --get %s --redeem-for 12".formatted(price, lease);
     }
 

@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import org.calx.bridge.chain.Node;
 import org.calx.bridge.chain.Wallet;
 import org.calx.bridge.internal.swap.Asset;
+import org.calx.bridge.internal.swap.LockContract;
 import org.calx.bridge.internal.swap.Offer;
 import org.calx.bridge.internal.swap.Outcome;
 import org.calx.bridge.internal.swap.Role;
@@ -67,8 +68,8 @@ abstract class SwapTestBase {
         world.startGrid();
         world.configure("leases = true");
         leases = world.info().at("/contracts/leases").asString();
-        leaseLocks = world.alice.deploy("LeaseTimeLock");
-        tokenLocks = chains.second.as(world.alice).deploy("HashedTimeLock");
+        leaseLocks = LockContract.LEASES.deploy(world.alice);
+        tokenLocks = LockContract.TOKENS.deploy(chains.second.as(world.alice));
         payment = Asset.parse("token:8453:" + chains.second.dollar() + ":" + PRICE);
         newLease();
     }

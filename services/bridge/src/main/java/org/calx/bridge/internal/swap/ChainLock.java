@@ -9,7 +9,6 @@ import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Node;
 import org.calx.bridge.chain.Portal.Block;
 import org.calx.bridge.chain.Submitter;
-import org.calx.bridge.chain.Transactor;
 import org.web3j.crypto.Hash;
 
 /** A lock in one of the two shipped contracts, which differ only in their terms and in how they are funded. */
@@ -23,9 +22,6 @@ abstract class ChainLock implements Lock {
     private static final long MAX_LOG_BLOCKS = 2_000;
     private static final String CLAIMED_TOPIC = Hash.sha3String("Claimed(bytes32,bytes32,bytes32)");
 
-    /** The opcodes RETURN and INVALID, which end a constructor. The deployed code follows them. */
-    private static final String CONSTRUCTOR_END = "f3fe";
-
     final Offer.Leg leg;
     final String hashlock;
     final String token;
@@ -33,22 +29,23 @@ abstract class ChainLock implements Lock {
 
     private final Trader trader;
     private final Submitter submitter;
-    private final String contractName;
     private final String termsType;
-    private final String code;
 
-    ChainLock(Trader trader, Offer.Leg leg, String hashlock, String contractName, String termsType) {
+    ChainLock(Trader trader, Offer.Leg leg, String hashlock, String termsType) {
         this.trader = trader;
         this.leg = leg;
         this.hashlock = hashlock;
-        this.contractName = contractName;
         this.termsType = termsType;
         long chainId = leg.asset().chainId();
         token = leg.asset().contract();
         node = trader.nodes().get(chainId);
         Checks.input(node != null, "name a node with --rpc " + chainId + "=URL");
         submitter = new Submitter(chainId, "chain " + chainId + "'s wallet", trader.wallet(), trader.maxGasPriceWei());
-        code = "0x" + Transactor.resource(contractName + ".bin").strip().split(CONSTRUCTOR_END, 2)[1];
+        String locks = LockContract.of(leg.asset()).address();
+        Checks.require(
+                locks.equals(leg.locks()),
+                "the offer's lock contract must be " + locks + ", since the deployer of " + leg.locks()
+                        + " may control it");
     }
 
     /** Returns the fields of the contract's struct {@code Terms}. */
@@ -70,14 +67,13 @@ abstract class ChainLock implements Lock {
                 node + " serves chain " + chainId + ", not " + leg.asset().chainId());
         Block block = Block.read(node, isFinal ? FINAL : LATEST);
         String number = Abi.hex(block.number());
-        String deployed = node.call("eth_getCode", leg.locks(), number).asString("");
-        if (isFinal && "0x".equals(deployed)) {
+        if (!LockContract.hasCode(node, leg.locks(), number)) {
+            Checks.require(
+                    isFinal,
+                    "chain " + chainId + " has no lock contract for " + leg.asset()
+                            + "; see calx bridge deploy-locks --help");
             return new Reading(State.ABSENT, block.timeS());
         }
-        Checks.require(
-                code.equalsIgnoreCase(deployed),
-                leg.locks() + " on chain " + chainId + " does not have the code of " + contractName
-                        + "; see calx bridge deploy-locks");
         int ordinal =
                 view(leg.locks(), number, "states(bytes32)", Abi.hash(terms())).intValue();
         Checks.require(ordinal >= 0 && ordinal <= State.REFUNDED.ordinal(), node + " returns an unknown state");
@@ -93,6 +89,10 @@ abstract class ChainLock implements Lock {
     @Override
     public void requireClaimable() {
         Submitter.estimate(node, leg.locks(), token, payout());
+        // An ERC-20 token may return false instead of reverting.
+        String result = node.call("eth_call", Map.of("from", leg.locks(), "to", token, "data", payout()), LATEST)
+                .asString("");
+        Checks.require(!result.matches("0x0+"), token + " rejects a transfer to " + leg.recipient());
     }
 
     @Override

@@ -18,7 +18,7 @@ final class LeaseLock extends ChainLock {
     private record Lease(long gpuHours, long startS, long endS) {}
 
     LeaseLock(Trader trader, Offer.Leg leg, String hashlock) {
-        super(trader, leg, hashlock, "LeaseTimeLock", "(address,address,address,uint256,uint256,bytes32,uint64)");
+        super(trader, leg, hashlock, "(address,address,address,uint256,uint256,bytes32,uint64)");
         tokenId = leg.asset().number().longValueExact();
     }
 
@@ -87,6 +87,12 @@ final class LeaseLock extends ChainLock {
     public void lock() {
         byte[] data = Numeric.hexStringToByteArray(Abi.encode(leg.recipient(), hashlock, leg.deadlineS()));
         send(token, Abi.call(TRANSFER, leg.sender(), leg.locks(), tokenId, units(), new DynamicBytes(data)));
+    }
+
+    /** Returns whether the lease ended or was revoked, in a final block, before its recipient redeemed it. */
+    boolean isOverUnredeemed() {
+        Block block = Block.read(node, FINAL);
+        return isOver(block) && holdsAll(leg.recipient(), Abi.hex(block.number()));
     }
 
     /** Redeems a claimed lease for an account, and returns whether its tokens have left the recipient in a final block. */

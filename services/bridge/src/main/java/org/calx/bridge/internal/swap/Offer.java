@@ -44,7 +44,7 @@ public record Offer(String hashlock, Leg maker, Leg taker) {
                         "cash needs the account numbers of both parties (--taker-account)");
                 locks = "";
             } else {
-                locks = Checks.address("the lock contract (--give-locks, --get-locks) for " + asset, locks);
+                locks = Checks.address("the lock contract for " + asset, locks);
                 sender = Checks.address("each party", sender);
                 recipient = Checks.address("each party", recipient);
             }
@@ -84,6 +84,12 @@ public record Offer(String hashlock, Leg maker, Leg taker) {
 
     static String hash(String secret) {
         return Numeric.toHexString(Hash.sha256(Numeric.hexStringToByteArray(secret)));
+    }
+
+    /** Returns whether the offer has these terms, apart from the deadlines. */
+    boolean hasTerms(Leg give, Leg get) {
+        return maker.until(give.deadlineS).equals(give)
+                && taker.until(get.deadlineS).equals(get);
     }
 
     Leg leg(Role sender) {

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 
@@ -19,6 +22,19 @@ record SwapFiles(Path folder, Offer offer) {
 
     /** The suffix of a secret that others may know. A reorganisation can remove it from the chain, but cannot make it secret again. */
     static final String REVEALED = ".revealed";
+
+    /** Returns the offers that a party has made or accepted. */
+    static List<Offer> offers(Path folder) {
+        try {
+            List<Path> files = Files.isDirectory(folder) ? StrictFiles.list(folder) : List.of();
+            return files.stream()
+                    .filter(file -> file.getFileName().toString().matches("0x[0-9a-f]{64}" + Pattern.quote(TERMS)))
+                    .map(Offer::read)
+                    .toList();
+        } catch (IOException e) {
+            throw new UserError(ExitCode.FAILED, folder + " cannot be read", e);
+        }
+    }
 
     /** Returns whether the party has agreed to the offer. It agrees once for each hashlock, or it could pay twice for one lock. */
     boolean isAgreed() {

@@ -10,7 +10,7 @@ final class TokenLock extends ChainLock {
     private static final int MAX_DECIMALS = 36;
 
     TokenLock(Trader trader, Offer.Leg leg, String hashlock) {
-        super(trader, leg, hashlock, "HashedTimeLock", TERMS);
+        super(trader, leg, hashlock, TERMS);
     }
 
     private BigInteger units() {

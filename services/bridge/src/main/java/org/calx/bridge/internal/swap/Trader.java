@@ -37,6 +37,9 @@ public record Trader(
      */
     public Watcher offer(Path file, Offer.Leg give, Offer.Leg get, Consumer<String> confirm) {
         if (!Files.exists(file)) {
+            SwapFiles.offers(folder).stream()
+                    .filter(earlier -> earlier.hasTerms(give, get))
+                    .forEach(this::requireEnded);
             String secret = "0x" + Secrets.randomHex(SECRET_BYTES);
             Swap swap = new Swap(this, new Offer(Offer.hash(secret), give, get), Role.MAKER);
             agree(swap, confirm);
@@ -45,9 +48,8 @@ public record Trader(
         }
         Offer offer = Offer.read(file);
         Checks.input(
-                offer.maker().until(give.deadlineS()).equals(give)
-                        && offer.taker().until(get.deadlineS()).equals(get),
-                file + " holds another offer; name a new file");
+                offer.hasTerms(give, get),
+                file + " holds other terms; repeat its key and options to resume it, or name a new file");
         return resume(new Swap(this, offer, Role.MAKER));
     }
 
@@ -75,6 +77,16 @@ public record Trader(
     /** Watches for a party with any wallet. The watcher claims and refunds, but never locks or reveals the secret. */
     public Watcher follow(Offer offer, Role role) {
         return new Watcher(new Swap(this, offer, role), false);
+    }
+
+    /** A command that is repeated without its file must not lock a second time, and leave the first lock unwatched. */
+    private void requireEnded(Offer earlier) {
+        Swap swap = new Swap(this, earlier, Role.MAKER);
+        Checks.require(
+                swap.own().read(false).state() != Lock.State.LOCKED
+                        || swap.other().read(false).state() == Lock.State.CLAIMED,
+                "a swap with these terms is still open; to resume it, name the file "
+                        + swap.files().path(SwapFiles.TERMS));
     }
 
     private void requireOwn(Asset asset, String party) {

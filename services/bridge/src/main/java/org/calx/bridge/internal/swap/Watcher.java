@@ -125,6 +125,8 @@ public final class Watcher {
     private void finishClaimed() {
         if (swap.other().read(true).state() != State.CLAIMED) {
             notes.add("waiting for the claim to be final");
+        } else if (redeemAccountId > 0 && swap.other() instanceof LeaseLock lease && lease.isOverUnredeemed()) {
+            outcome = Outcome.NOT_REDEEMED;
         } else if (redeemAccountId > 0 && swap.other() instanceof LeaseLock lease && !lease.redeem(redeemAccountId)) {
             notes.add("redeeming the lease for account " + redeemAccountId);
         } else {
