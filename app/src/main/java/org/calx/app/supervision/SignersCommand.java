@@ -2,6 +2,7 @@ package org.calx.app.supervision;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.calx.supervision.audit.AuditLog;
 import org.calx.supervision.audit.EventFields;
 import org.calx.support.internal.threshold.Holder;
 import org.calx.support.internal.threshold.Participation;
+import org.calx.support.internal.threshold.Roster;
 import org.calx.support.internal.threshold.Texts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +35,7 @@ final class SignersCommand implements Callable<Integer> {
     private final Set<String> proven = new HashSet<>();
 
     private final List<Long> unprovenEntries = new ArrayList<>();
+    private final Map<String, Roster> lastRosterByKey = new HashMap<>();
     private String publicKey = "";
     private boolean isPrivileged;
 
@@ -69,6 +72,8 @@ final class SignersCommand implements Callable<Integer> {
                 Texts.parse(fields.get("proof"), Participation.class)
                         .filter(proof ->
                                 proof.verifies() && proof.roster().publicKey().equals(publicKey))
+                        .filter(proof ->
+                                proof.roster().mayFollow(lastRosterByKey.getOrDefault(publicKey, proof.roster())))
                         .ifPresentOrElse(proof -> print(logged, proof), () -> unprovenEntries.add(logged.leaf()));
             case "PrivilegeUsed" -> isPrivileged = true;
             case "CommandResult" -> {
@@ -82,6 +87,7 @@ final class SignersCommand implements Callable<Integer> {
     }
 
     private void print(AuditLog.Logged logged, Participation proof) {
+        lastRosterByKey.put(publicKey, proof.roster());
         proven.add(proof.subject().epoch() + " " + proof.subject().sequence());
         Instant time =
                 Instant.EPOCH.plusNanos(Long.parseLong(logged.entry().fields().get("timeNs")));

@@ -114,8 +114,10 @@ final class Ceremony {
             if (!theirs.equals(challenges.put(other.name(), theirs))) {
                 mailbox.post(own, HELLO, "", new Hello(terms, challenges));
             }
-            return hello.filter(
-                    each -> challenge.equals(each.challenges.get(own.holder().name())));
+            // A holder who stopped before the last one arrived has not seen all challenges, and is waited for.
+            return hello.filter(each ->
+                            challenge.equals(each.challenges.get(own.holder().name())))
+                    .filter(each -> !each.terms.equals(terms) || each.challenges.equals(challenges));
         });
         hellos.forEach((other, hello) -> {
             if (!hello.terms.equals(terms)) {
@@ -201,11 +203,15 @@ final class Ceremony {
         mailbox.post(own, topic + "." + reader.name(), session, Mailbox.encrypt(labelled, List.of(reader)));
     }
 
+    /** Deletes the messages, from which this holder's lasting key could later recover a replaced share. */
     private Map<Holder, JsonNode> receiveSecrets(String topic, List<Holder> authors) {
-        return mailbox.collect(authors, authors.size(), author -> mailbox.receive(
-                        author, topic + "." + own.holder().name(), session, String.class)
+        String addressed = topic + "." + own.holder().name();
+        Map<Holder, JsonNode> secrets = mailbox.collect(authors, authors.size(), author -> mailbox.receive(
+                        author, addressed, session, String.class)
                 .flatMap(text -> Texts.parse(new String(own.decrypt(text), StandardCharsets.UTF_8), JsonNode.class))
                 .map(labelled -> labelled.get(session + topic + author.identity())));
+        authors.forEach(author -> mailbox.delete(author, addressed));
+        return secrets;
     }
 
     private List<Holder> without(Holder holder) {

@@ -114,21 +114,23 @@ public final class Coordinator implements KeyDevices.SlowSigner, AutoCloseable {
     private Map<Holder, Reply> ask(List<Holder> holders, Request request) {
         mailbox.write(REQUEST, request);
         String context = request.context(roster);
-        return mailbox.collect(holders, roster.threshold(), holder -> {
+        Map<Holder, Reply> replies = mailbox.collect(holders, roster.threshold(), holder -> {
             keepAlive.run();
             if (isSuperseded()) {
                 throw Frost.refusal("another command has begun to use this key");
             }
             Optional<Reply> reply = mailbox.receive(holder, REPLY, context, Reply.class);
-            reply.ifPresent(received -> accept(holder, received));
+            if (reply.isPresent() && !reply.get().refusal.isEmpty()) {
+                throw new UserError(
+                        ExitCode.FAILED, holder.name() + ": " + CommandWords.printable(reply.get().refusal));
+            }
             return reply;
         });
+        replies.forEach(this::accept);
+        return replies;
     }
 
     private void accept(Holder holder, Reply reply) {
-        if (!reply.refusal.isEmpty()) {
-            throw new UserError(ExitCode.FAILED, holder.name() + ": " + CommandWords.printable(reply.refusal));
-        }
         if (!usedCommitments.add(reply.nextCommitment)) {
             throw Frost.refusal(holder.name() + " repeated a nonce; replace that share");
         }

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -100,22 +99,31 @@ record Mailbox(Path folder, Duration timeout) {
                 });
     }
 
-    /** Waits for the first {@code count} of these holders to answer. */
+    void delete(Holder author, String topic) {
+        try {
+            Files.deleteIfExists(folder.resolve(fileName(author, topic) + ".json"));
+        } catch (IOException e) {
+            throw new UserError(ExitCode.UNAVAILABLE, "the mailbox cannot be written: " + e, e);
+        }
+    }
+
+    /** Waits until {@code count} of these holders have answered. It rereads every answer, since a holder may start again. */
     <T> Map<Holder, T> collect(List<Holder> holders, int count, Function<Holder, Optional<T>> answer) {
         Map<Holder, T> answers = new LinkedHashMap<>();
-        List<Holder> silent = new ArrayList<>(holders);
         return await(
                 () -> {
-                    for (Holder holder : silent) {
+                    answers.clear();
+                    for (Holder holder : holders) {
                         if (answers.size() < count) {
                             answer.apply(holder).ifPresent(value -> answers.put(holder, value));
                         }
                     }
-                    silent.removeAll(answers.keySet());
                     return answers.size() == count ? Optional.of(answers) : Optional.empty();
                 },
                 () -> "too few holders: " + answers.size() + " of " + count + ", with no answer from "
-                        + Holder.names(silent));
+                        + Holder.names(holders.stream()
+                                .filter(each -> !answers.containsKey(each))
+                                .toList()));
     }
 
     <T> T await(Supplier<Optional<T>> attempt, Supplier<String> problem) {

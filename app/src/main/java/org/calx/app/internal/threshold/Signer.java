@@ -39,6 +39,7 @@ record Signer(ShareFolder own, Roster roster, Frost frost, Predicate<String> con
     }
 
     private int serve() {
+        declineInterrupted();
         int signed = 0;
         Request request = next(new Request("", Coordinator.END, "", Map.of()));
         while (request.step() != Coordinator.END) {
@@ -53,6 +54,18 @@ record Signer(ShareFolder own, Roster roster, Frost frost, Predicate<String> con
             request = next(request);
         }
         return signed;
+    }
+
+    /** Ends a command that waits for an earlier process of this holder, whose nonces are gone. */
+    private void declineInterrupted() {
+        String reason = "not signed: the signing was interrupted; repeat the command";
+        own.mailbox()
+                .read(Coordinator.REQUEST, Request.class)
+                .filter(request -> request.commitments().containsKey(frost.id(own.holder())))
+                .filter(request -> own.mailbox()
+                        .receive(own.holder(), Coordinator.REPLY, request.context(roster), Reply.class)
+                        .isEmpty())
+                .ifPresent(request -> reply(request, new Reply(reason, NONE, "", NONE)));
     }
 
     /** Waits for the session's next step, or for a new invitation, since its coordinator may have been killed. */

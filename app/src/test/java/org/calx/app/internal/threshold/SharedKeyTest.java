@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -108,6 +109,45 @@ class SharedKeyTest {
         assertThatThrownBy(create(2, ada, bob, cy)::get).hasMessageContaining("exists already");
     }
 
+    /** ObolNetwork/charon 4616: a participant's restart made the others hang. */
+    @Test
+    void aHolderMayStartAgainBeforeTheLastOneArrives() throws Exception {
+        Future<Roster> first = create(2, ada, bob, cy);
+        Ceremony.Hello hello = awaitAdasHello("ada");
+        Map<String, String> seen = Map.of("ada", hello.challenges().get("ada"), "bob", "stopped", "cy", "");
+        mailbox.post(bob, "hello", "", new Ceremony.Hello(hello.terms(), seen));
+        awaitAdasHello("bob");
+        Future<Roster> last = create(2, cy, ada, bob);
+        awaitAdasHello("cy");
+        assertThat(create(2, bob, ada, cy).get()).isEqualTo(first.get()).isEqualTo(last.get());
+    }
+
+    /** ZcashFoundation/frost-tools 487: two participants could not generate a key. */
+    @Test
+    void oneOfTwoHoldersStopsAtTheQuestionAndComesBack() throws Exception {
+        for (Future<Roster> part : List.of(create(2, ada, bob), create(2, bob, ada))) {
+            roster = part.get();
+        }
+        Future<Integer> staying = sign(ada, true);
+        Future<Integer> returning = people.submit(() -> {
+            assertThatThrownBy(() -> Signer.run(program, bob, _ -> {
+                        throw new CancellationException();
+                    }))
+                    .isInstanceOf(CancellationException.class);
+            return Signer.run(program, bob, _ -> true);
+        });
+        try (Coordinator coordinator = coordinator(mailbox)) {
+            assertThatThrownBy(() -> coordinator.apply(COMMAND)).hasMessageContainingAll("bob", "interrupted");
+            mailbox.await(() -> reply(ada, awaitRequest(1)), () -> "no reply");
+        }
+        staying.get();
+        sign(ada, true);
+        try (Coordinator coordinator = coordinator(mailbox)) {
+            coordinator.apply(COMMAND);
+        }
+        assertThat(returning.get()).isEqualTo(1);
+    }
+
     /** privkeyio/keep 674: participants were not authenticated. */
     @Test
     void aMessageUnderAnotherHoldersNameIsRejected() {
@@ -183,6 +223,9 @@ class SharedKeyTest {
         ShareFolder.Share old = cy.settle().orElseThrow();
         ShareFolder dan = replaceCy();
         assertThat(roster.publicKey()).isEqualTo(old.roster().publicKey());
+        assertThat(mailbox.folder()).isDirectoryNotContaining("glob:**.{deal,delta,sigma}.*");
+        assertThat(roster.mayFollow(old.roster())).isTrue();
+        assertThat(old.roster().mayFollow(roster)).isFalse();
         assertSigns(bob, dan);
         assertThatThrownBy(sign(cy, true)::get).hasMessageContaining("has been replaced");
 
@@ -250,6 +293,14 @@ class SharedKeyTest {
 
     private Coordinator coordinator(Mailbox place) {
         return new Coordinator(program, place, PublicKey.ofHex(roster.publicKey()), recorded::add);
+    }
+
+    private Ceremony.Hello awaitAdasHello(String challenger) {
+        return mailbox.await(
+                () -> mailbox.receive(ada.holder(), "hello", "", Ceremony.Hello.class)
+                        .filter(hello ->
+                                !hello.challenges().getOrDefault(challenger, "").isEmpty()),
+                () -> "no hello");
     }
 
     private Request awaitRequest(int step) {

@@ -40,6 +40,11 @@ public record Roster(
         return Texts.isSigned(publicKey, statement(), certificate);
     }
 
+    /** Returns whether this roster may sign after another of the same key. An older or rival one shows that shares are misused. */
+    public boolean mayFollow(Roster earlier) {
+        return generation > earlier.generation || digest().equals(earlier.digest());
+    }
+
     /** Returns this roster with a certificate. */
     public Roster certified(String signature) {
         return new Roster(publicKey, threshold, generation, holders, publicPackage, signature);
