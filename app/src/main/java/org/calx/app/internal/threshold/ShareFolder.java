@@ -18,6 +18,7 @@ import org.calx.support.internal.threshold.Holder;
 import org.calx.support.internal.threshold.Roster;
 import org.calx.support.internal.threshold.SharedKeyFile;
 import org.calx.support.internal.threshold.Texts;
+import org.calx.table.TableFault;
 import org.calx.table.TextFile;
 import org.calx.venue.internal.age.AgeFile;
 import org.calx.venue.internal.age.AgeKeys;
@@ -64,11 +65,11 @@ record ShareFolder(Path path, Holder holder, SigningKey identity, Mailbox mailbo
                 path,
                 card(path.resolve(CARD)),
                 SigningKey.load(path.resolve(IDENTITY)),
-                Mailbox.at(Path.of(TextFile.read(path.resolve(MAILBOX)).strip())));
+                Mailbox.at(Path.of(text(path.resolve(MAILBOX)).strip())));
     }
 
     static Holder card(Path file) throws IOException {
-        return Texts.parse(TextFile.read(file), Holder.class)
+        return Texts.parse(text(file), Holder.class)
                 .orElseThrow(
                         () -> new UserError(ExitCode.USAGE, file + " is not a card of calx venue operator share init"));
     }
@@ -118,9 +119,17 @@ record ShareFolder(Path path, Holder holder, SigningKey identity, Mailbox mailbo
     }
 
     private Share read(String name) throws IOException {
-        return Texts.parse(TextFile.read(path.resolve(name)), Share.class)
+        return Texts.parse(text(path.resolve(name)), Share.class)
                 .orElseThrow(
                         () -> Frost.refusal(path.resolve(name) + " is damaged; have the other holders replace it"));
+    }
+
+    private static String text(Path file) throws IOException {
+        try {
+            return TextFile.read(file);
+        } catch (TableFault e) {
+            throw new UserError(Files.exists(file) ? ExitCode.USAGE : ExitCode.NOT_FOUND, e.getMessage(), e);
+        }
     }
 
     String sign(byte[] statement) {
