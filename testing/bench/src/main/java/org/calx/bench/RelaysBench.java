@@ -58,7 +58,7 @@ final class RelaysBench implements Callable<Integer> {
                                 .put("relayJvm", RelayFleet.JVM)
                                 .put("scope", "loopback, no TLS, not signed in"))
                 .put("subscribers", subscribers)
-                .put("relays", count)
+                .put("relays", count + 1)
                 .put("ordersPerSecond", rate)
                 .put("updateIntervalSeconds", intervalSeconds);
         Path launcher = Path.of(System.getProperty("calx.root", "."), "calx");

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Relay processes on loopback, run through the launcher. The first follows the gateway, and the others follow the first. */
+/** Relay processes on loopback, run through the launcher. A parent without clients follows the gateway, and the others follow it. */
 public final class RelayFleet implements AutoCloseable {
     /** The options of each relay's JVM. */
     public static final String JVM = "-Xms48m -Xmx256m -Xmn16m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
@@ -24,12 +24,14 @@ public final class RelayFleet implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int MAX_POLLS = 1_200;
 
+    /** The ports of the relays for clients. */
     final List<Integer> ports = new ArrayList<>();
+
     private final List<Process> processes = new ArrayList<>();
 
-    /** Starts so many, and waits until they are ready. */
+    /** Starts the parent and so many for clients, and waits until they are ready. */
     public void start(Path launcher, LaunchedVenue venue, int count) throws IOException, InterruptedException {
-        for (int i = 0; i < count; i++) {
+        for (int i = 0; i <= count; i++) {
             Path file = venue.folder().resolveSibling("relay-" + i + ".conf");
             Path log = file.resolveSibling("relay-" + i + ".log");
             int upstream = i == 0 ? venue.port() : ports.getFirst();
@@ -43,6 +45,7 @@ public final class RelayFleet implements AutoCloseable {
                     .start());
             ports.add(awaitReady(log));
         }
+        ports.removeFirst();
     }
 
     private int awaitReady(Path log) throws IOException, InterruptedException {

@@ -62,7 +62,7 @@ public final class RelayLoad implements AutoCloseable {
         figures.accept(
                 "connectMs", Duration.ofNanos(System.nanoTime() - startNs).toMillis());
         figures.accept("connectRelayCpuMicrosEach", (relays.cpuMicros() - cpuMicros) / count);
-        figures.accept("idleRelayMiB", residentBytes / relays.ports.size() >> 20);
+        figures.accept("idleRelayMiB", residentBytes / (relays.ports.size() + 1) >> 20);
         figures.accept("addedResidentBytesEach", (relays.residentBytes() - residentBytes) / count);
         // Both ends of each connection are on this machine.
         figures.accept("kernelBytesEach", (RelayFleet.procBytes("meminfo", "Slab:") - kernelBytes) / count / 2);

@@ -132,6 +132,7 @@ public final class Watchers {
         private String unread;
 
         private boolean isUpgraded;
+        private boolean isAnswered;
         private long changeId = -1;
 
         Watcher(int number) {
@@ -140,7 +141,8 @@ public final class Watchers {
 
         /** A subscriber that connects again avoids the last relay, which is the one that gets killed. */
         void connect() throws IOException {
-            int port = ports[number % (channel == null ? ports.length : ports.length - 1)];
+            boolean moves = channel != null && number % ports.length == ports.length - 1;
+            int port = ports[number % (moves ? ports.length - 1 : ports.length)];
             byte[] address = ByteBuffer.allocate(Integer.BYTES)
                     .putInt(FIRST_ADDRESS + 2 * (number / PER_ADDRESS))
                     .array();
@@ -151,7 +153,14 @@ public final class Watchers {
             channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
             unread = "";
             isUpgraded = false;
+            isAnswered = false;
             handshakes++;
+        }
+
+        /** A handshake lasts until the subscription is answered, so that clients connect no faster than the relays serve them. */
+        private void endHandshake() {
+            handshakes -= isAnswered ? 0 : 1;
+            isAnswered = true;
         }
 
         void read() {
@@ -163,12 +172,11 @@ public final class Watchers {
                 if (!isUpgraded && unread.contains(END_OF_HEAD)) {
                     unread = unread.substring(unread.indexOf(END_OF_HEAD) + END_OF_HEAD.length());
                     isUpgraded = true;
-                    handshakes--;
                 }
                 takeFrames();
             } catch (IOException _) {
                 CloseHelper.quietClose(channel);
-                handshakes -= isUpgraded ? 0 : 1;
+                endHandshake();
                 changeId = -1;
                 disconnects++;
                 unconnected.add(this);
@@ -193,6 +201,7 @@ public final class Watchers {
 
         /** An answer and a snapshot have no previous id, so they fit only a subscriber that has none yet. */
         private void take(String message) {
+            endHandshake();
             long previous = number(message, "\"prev_change_id\":");
             gaps += previous == changeId ? 0 : 1;
             changeId = number(message, "\"change_id\":");
