@@ -42,6 +42,7 @@ export type Report = { detail: Detail; customers: Array<Application>; verifier_k
 export type Restriction = { owner: string; status: string };
 export type Rule = { name: string; expression: string };
 export type Scope = { regulator: string; jurisdictions: Array<string> };
+export type SignersRecorded = { entry: number };
 export type Speaker = { speaker_id: number; name: string; account_id: number; hits: number };
 export type SpeakerId = { speaker_id: number };
 export type Speakers = { speakers: Array<Speaker>; continuation?: string };
@@ -71,6 +72,7 @@ export type Methods = {
   /** Returns a business date's prices, volume, open interest and liquidity. */ 'public/supervision.get_bulletin': { params: { date?: string }; result: DailyBulletin };
   /** A broker reports a client's order as it receives it. */ 'private/supervision.report_client_order': { params: { client_account_id: number; instrument_name: string; direction: "buy" | "sell" }; result: string };
   /** Reports how far one contributor moved a fixing. */ 'private/supervision.report_index_influence': { params: { account_id: number; product_id: number; date: string; fixing_micros: number; without_micros: number }; result: string };
+  /** Records who signed a command with a shared key. */ 'private/supervision.record_signers': { params: { proof: string }; result: SignersRecorded };
   /** Returns the audit log's newest checkpoint. */ 'public/supervision.get_checkpoint': { params: { old_size?: number }; result: Head };
   /** Returns proofs of the account's trade, order, delivery, held funds or transaction. */ 'private/supervision.get_receipts': { params: { kind: "trade" | "order" | "delivery" | "hold" | "transaction"; id: number; fields?: Array<string>; continuation?: string }; result: Receipts };
   /** Returns each event of an order, with the book at that moment. */ 'private/supervision.get_order_life': { params: { order_id: number }; result: Array<Moment> };

@@ -52,6 +52,7 @@ Report = TypedDict("Report", {"detail": "Detail", "customers": "list[Application
 Restriction = TypedDict("Restriction", {"owner": "str", "status": "str"})
 Rule = TypedDict("Rule", {"name": "str", "expression": "str"})
 Scope = TypedDict("Scope", {"regulator": "str", "jurisdictions": "list[str]"})
+SignersRecorded = TypedDict("SignersRecorded", {"entry": "int"})
 Speaker = TypedDict("Speaker", {"speaker_id": "int", "name": "str", "account_id": "int", "hits": "int"})
 SpeakerId = TypedDict("SpeakerId", {"speaker_id": "int"})
 Speakers = TypedDict("Speakers", {"speakers": "list[Speaker]", "continuation": NotRequired["str"]})

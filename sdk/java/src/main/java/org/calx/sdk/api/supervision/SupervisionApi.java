@@ -146,6 +146,12 @@ public final class SupervisionApi {
                 .with("without_micros", withoutMicros);
     }
 
+    /** Records who signed a command with a shared key. */
+    public static Request<SignersRecorded> recordSigners(String proof) {
+        return Request.of("private/supervision.record_signers", SignersRecorded.class)
+                .with("proof", proof);
+    }
+
     /** Returns the audit log's newest checkpoint. Optional: old_size. */
     public static Request<Head> getCheckpoint() {
         return Request.of("public/supervision.get_checkpoint", Head.class);
