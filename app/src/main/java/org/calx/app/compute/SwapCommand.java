@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
-import org.calx.app.DurationConverter;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.app.internal.option.PositiveDuration;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.HttpNode;
 import org.calx.bridge.chain.Node;
@@ -66,7 +66,7 @@ public final class SwapCommand {
                 names = "--grace",
                 defaultValue = "1h",
                 paramLabel = "DURATION",
-                converter = DurationConverter.class,
+                converter = PositiveDuration.class,
                 description = "The outage that each step must survive (default: 1h).")
         private Duration grace;
 
@@ -81,7 +81,7 @@ public final class SwapCommand {
                 names = "--every",
                 defaultValue = "10s",
                 paramLabel = "DURATION",
-                converter = DurationConverter.class,
+                converter = PositiveDuration.class,
                 description = "How often to read the locks (default: 10s).")
         private Duration every;
 
@@ -191,7 +191,7 @@ public final class SwapCommand {
                 names = "--time-lock",
                 defaultValue = "12h",
                 paramLabel = "DURATION",
-                converter = DurationConverter.class,
+                converter = PositiveDuration.class,
                 description = "The time until the taker's refund. Yours takes twice as long (default: 12h).")
         private Duration timeLock;
 

@@ -25,6 +25,7 @@ final class GroupCommit implements IdleStrategy {
 
     private long nextWriteNs = System.nanoTime();
     private int unwrittenCommands;
+    private boolean isSecondCycle;
 
     /**
      * Wraps the thread's usual strategy.
@@ -56,7 +57,15 @@ final class GroupCommit implements IdleStrategy {
             unwrittenCommands = 0;
             wakeups.wake(Wakeups.Role.MEDIA);
         }
-        long waitNs = nextWriteNs - nowNs;
+        // Aeron notices a synced write in one duty cycle, reports no work, and commits it in the next.
+        isSecondCycle = !isSecondCycle;
+        if (!isSecondCycle) {
+            sleep(nextWriteNs - nowNs, workCount);
+        }
+    }
+
+    /** Sleeps until the next write is due, or without one until there is work. */
+    private void sleep(long waitNs, int workCount) {
         boolean mayHaveMissedCommands = wakeups.collectCommands(waitNs > 0);
         if (waitNs > 0) {
             LockSupport.parkNanos(waitNs);

@@ -103,7 +103,8 @@ final class Inbound {
     private void queueTurn() {
         if (!hasTurn) {
             hasTurn = true;
-            sockets.queueRead(turn, connection.isSignedIn());
+            sockets.queueRead(
+                    turn, connection.isSignedIn() || connection.receiver().isPreferred());
         }
     }
 

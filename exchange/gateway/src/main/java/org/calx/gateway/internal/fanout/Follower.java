@@ -55,6 +55,12 @@ public final class Follower implements Receiver {
         link.watch();
     }
 
+    /** Behind a rush of new clients, its probe would time out, and it would close all of its own. */
+    @Override
+    public boolean isPreferred() {
+        return true;
+    }
+
     @Override
     public boolean takeBinary(byte[] message) {
         Packet packet = Packet.decode(message);

@@ -12,6 +12,11 @@ public interface Receiver {
         return false;
     }
 
+    /** Whether its input goes before that of anonymous clients, although it has not signed in. */
+    default boolean isPreferred() {
+        return false;
+    }
+
     /** A frame of any kind has arrived. */
     default void onFrame() {}
 

@@ -77,10 +77,10 @@ public final class Sockets implements AutoCloseable {
      * Queues one turn of a reader.
      *
      * @param turn returns how many messages it took
-     * @param isSignedIn whether it does not wait behind anonymous connections
+     * @param isPreferred whether it does not wait behind anonymous connections
      */
-    public void queueRead(IntSupplier turn, boolean isSignedIn) {
-        (isSignedIn ? readers : anonymousReaders).add(turn);
+    public void queueRead(IntSupplier turn, boolean isPreferred) {
+        (isPreferred ? readers : anonymousReaders).add(turn);
     }
 
     /**
