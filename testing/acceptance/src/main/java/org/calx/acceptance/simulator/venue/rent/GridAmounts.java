@@ -27,6 +27,7 @@ public final class GridAmounts implements Check {
     private final ShownTerms shown;
     private final Fixings fixings;
     private final Debts debts;
+    private final RecentContracts recentContracts = new RecentContracts();
     private final Set<String> reported = new HashSet<>();
 
     /** Registers the check of each type of entry. */
@@ -78,12 +79,14 @@ public final class GridAmounts implements Check {
                 debts.expectPayments(commit);
             });
             debts.follow(entries);
+            recentContracts.follow(store.contracts, world.now().getEpochSecond());
         }
     }
 
     @Override
     public void onStoreBack(String service, List<PostedEntry> lost) {
         fixings.reset();
+        recentContracts.reset();
         debts.reset(world.entries().of(JournalFeed.GRID));
     }
 
@@ -93,7 +96,8 @@ public final class GridAmounts implements Check {
         world.venue().readStore(JournalFeed.GRID, sql -> {
             Set<Integer> waitingIds = CashCheck.accountsInDoubt(sql);
             judge(sql, List.of(), commit -> {
-                store.contracts.all().forEach(contract -> new SecurityRules(commit, contract, contract).checkAtRest());
+                store.contracts.all().forEach(contract -> new SecurityRules(commit, contract, contract)
+                        .checkAtRest(recentContracts));
                 store.accounts
                         .all()
                         .filter(account -> !waitingIds.contains(account.accountId))

@@ -170,20 +170,41 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
         }
     }
 
-    /** At rest, each party that has not failed a call secures what is required, to within 1 %. */
-    void checkAtRest() {
-        boolean isRunning = contract.state == FirmContractState.ACTIVE
-                && contract.runOnS == 0
-                && contract.paymentDueS == 0
-                && commit.store.parts(contract.id).anyMatch(Lease::isLive);
+    /** Each party that has not failed a call secures what is required, or did so until a change within the market's last round. */
+    void checkAtRest(RecentContracts recent) {
         for (ContractSide side : ContractSide.values()) {
-            FirmContract.Party party = contract.party(side);
-            if (isRunning && party.callDueS == 0 && party.callRetryS < commit.nowS && party.pendingMicros == 0) {
-                long micros = Math.max(0, terms().ownCashMicros(side));
-                // The market looks once a second, and the requirement of a running month changes in between.
-                long bandMicros = terms().requiredMicros(side) / (ShownTerms.WHOLE_PERCENT - 1);
-                commit.requireWithin(SECURITY, contract, party.heldMicros, micros - bandMicros, micros + bandMicros);
+            if (isAdjustable(side)
+                    && recent.versions(contract.id, commit.nowS)
+                            .noneMatch(old -> new SecurityRules(commit, old, old).isSecured(side))) {
+                long micros = dueMicros(side);
+                long bandMicros = bandMicros(side);
+                commit.requireWithin(
+                        SECURITY, contract, contract.party(side).heldMicros, micros - bandMicros, micros + bandMicros);
             }
         }
+    }
+
+    private boolean isAdjustable(ContractSide side) {
+        FirmContract.Party party = contract.party(side);
+        return contract.state == FirmContractState.ACTIVE
+                && contract.runOnS == 0
+                && contract.paymentDueS == 0
+                && commit.store.parts(contract.id).anyMatch(Lease::isLive)
+                && party.callDueS == 0
+                && party.callRetryS + RecentContracts.ROUND_S < commit.nowS
+                && party.pendingMicros == 0;
+    }
+
+    private boolean isSecured(ContractSide side) {
+        return Math.abs(contract.party(side).heldMicros - dueMicros(side)) <= bandMicros(side);
+    }
+
+    private long dueMicros(ContractSide side) {
+        return Math.max(0, terms().ownCashMicros(side));
+    }
+
+    /** A difference of 1 % moves no cash, and the requirement of a running month changes a little between two rounds. */
+    private long bandMicros(ContractSide side) {
+        return terms().requiredMicros(side) / (ShownTerms.WHOLE_PERCENT - 1);
     }
 }
