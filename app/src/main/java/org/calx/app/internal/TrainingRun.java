@@ -39,7 +39,7 @@ public final class TrainingRun {
     /** Java optimises a method after some 5,000 calls. Only then does the cache keep its profile, so that a server need not take one. */
     private static final int SOCKET_ROUNDS = 800;
 
-    private static final long TIMEOUT_MINUTES = 5;
+    private static final long TIMEOUT_MINUTES = 15;
 
     private final Path folder;
     private final String venue;
