@@ -2,8 +2,11 @@ package org.calx.cluster;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.NanoClock;
 import org.calx.api.client.internal.Wakeups;
 
 /**
@@ -21,11 +24,15 @@ final class GroupCommit implements IdleStrategy {
     private final Wakeups wakeups;
     private final IdleStrategy sleeping;
     private final LongSupplier commitPosition;
+    private final Scheduling scheduling;
     private long committedBytes;
 
-    private long nextWriteNs = System.nanoTime();
+    private long nextWriteNs;
     private int unwrittenCommands;
     private boolean isSecondCycle;
+
+    /** How the consensus thread reads the time, parks itself for some nanoseconds, and unparks another thread. */
+    record Scheduling(NanoClock clock, LongConsumer park, Consumer<Wakeups.Role> wake) {}
 
     /**
      * Wraps the thread's usual strategy.
@@ -33,9 +40,19 @@ final class GroupCommit implements IdleStrategy {
      * @param commitPosition of the log, in bytes
      */
     GroupCommit(Wakeups wakeups, IdleStrategy sleeping, LongSupplier commitPosition) {
+        this(
+                wakeups,
+                sleeping,
+                commitPosition,
+                new Scheduling(System::nanoTime, LockSupport::parkNanos, wakeups::wake));
+    }
+
+    GroupCommit(Wakeups wakeups, IdleStrategy sleeping, LongSupplier commitPosition, Scheduling scheduling) {
         this.wakeups = wakeups;
         this.sleeping = sleeping;
         this.commitPosition = commitPosition;
+        this.scheduling = scheduling;
+        nextWriteNs = scheduling.clock().nanoTime();
     }
 
     @Override
@@ -45,17 +62,17 @@ final class GroupCommit implements IdleStrategy {
             sleeping.idle(workCount);
             return;
         }
-        long nowNs = System.nanoTime();
+        long nowNs = scheduling.clock().nanoTime();
         boolean hasCommitted = takeCommit();
         if (hasCommitted) {
-            wakeups.wake(Wakeups.Role.EXCHANGE);
+            scheduling.wake().accept(Wakeups.Role.EXCHANGE);
         }
         // Aeron counts a commit as one piece of work.
         unwrittenCommands += Math.max(0, workCount - (hasCommitted ? 1 : 0));
         if (unwrittenCommands > 0 && nowNs - nextWriteNs >= 0) {
             nextWriteNs = unwrittenCommands >= BUSY_COMMANDS ? nowNs + INTERVAL_NS : nowNs;
             unwrittenCommands = 0;
-            wakeups.wake(Wakeups.Role.MEDIA);
+            scheduling.wake().accept(Wakeups.Role.MEDIA);
         }
         // Aeron notices a synced write in one duty cycle, reports no work, and commits it in the next.
         isSecondCycle = !isSecondCycle;
@@ -68,7 +85,7 @@ final class GroupCommit implements IdleStrategy {
     private void sleep(long waitNs, int workCount) {
         boolean mayHaveMissedCommands = wakeups.collectCommands(waitNs > 0);
         if (waitNs > 0) {
-            LockSupport.parkNanos(waitNs);
+            scheduling.park().accept(waitNs);
         } else if (workCount == 0 && !mayHaveMissedCommands) {
             sleeping.idle(0);
         }
