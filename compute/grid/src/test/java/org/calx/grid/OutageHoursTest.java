@@ -10,7 +10,6 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Running.JobId;
@@ -25,6 +24,7 @@ import org.calx.service.Problem;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A spot lease is preempted, and its machine runs on because the agent does not hear of that. The commission is a tenth. */
@@ -100,28 +100,50 @@ class OutageHoursTest extends ContractTestBase {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aGpuThatAJobDrewFromAReleasedLeaseIsPaidOnlyOnce(boolean isLenderReportedFirst) {
-        market.act(ALICE, "release", new LeaseId(spotId));
-        market.act(BOB, "release", new LeaseId(standardId));
-        long lenderId = market.rent(ALICE, Market.h100(1, 5, Tier.STANDARD)).leaseId();
-        Task task = RelayTestBase.task("resources: {model: H100, gpus: 1, hours: 3}\ncommand: train\n");
-        JobView job = market.call(
-                ALICE,
-                "run_job",
-                new RunTask("job", task, Optional.empty(), Optional.empty(), Optional.empty()),
-                JobView.class);
-        market.pass(60);
-        market.act(ALICE, "release", new LeaseId(lenderId));
-        market.work();
+        long lenderId = rentLender(1);
+        JobView job = runJobAndRelease(lenderId, 1);
         market.call(ALICE, "cancel_job", new JobId(job.jobId()), JobView.class);
-        long cutS = market.nowS;
+        List<Usage.Interval> intervals = List.of(fromNow(lenderId, 1, HOUR / 2), fromNow(job.leaseId(), 1, HOUR / 2));
         stopFor(HOUR);
 
-        List<Usage.Interval> intervals = Stream.of(lenderId, job.leaseId())
-                .map(id -> new Usage.Interval(id, "n1", cutS, cutS + HOUR / 2, 1, Optional.empty()))
-                .toList();
         cluster.report(isLenderReportedFirst ? intervals : intervals.reversed(), List.of());
 
         assertThat(venuesDebt()).as("half an hour at 2.50").isEqualByComparingTo("1.25");
+    }
+
+    /** The released lease runs on for an hour at 2.50, and the job for half of that. */
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1.25", "3, 1, 6.25", "1, 3, 1.25"})
+    void theVenuePaysNoLentGpuThatAJobGoesOnToBuy(int lenderGpus, int jobGpus, String debt) {
+        long lenderId = rentLender(lenderGpus);
+        long workloadId = runJobAndRelease(lenderId, jobGpus).leaseId();
+        long usedS = market.lease(ALICE, workloadId).usedS();
+        List<Usage.Interval> intervals =
+                List.of(fromNow(lenderId, lenderGpus, HOUR), fromNow(workloadId, jobGpus, HOUR / 2));
+        stopFor(2 * HOUR);
+
+        cluster.report(intervals, List.of());
+        cluster.report(intervals, List.of());
+
+        assertThat(venuesDebt()).isEqualByComparingTo(debt);
+        assertThat(market.lease(ALICE, workloadId).usedS() - usedS).isEqualTo(jobGpus * HOUR / 2);
+    }
+
+    @Test
+    void aJobThatIsReportedLaterPaysOnlyForTheGpusThatWereNotLent() {
+        long lenderId = rentLender(1);
+        long workloadId = runJobAndRelease(lenderId, 3).leaseId();
+        long usedS = market.lease(ALICE, workloadId).usedS();
+        Usage.Interval ofLender = fromNow(lenderId, 1, HOUR);
+        Usage.Interval ofJob = fromNow(workloadId, 3, HOUR);
+        stopFor(2 * HOUR);
+
+        cluster.report(List.of(ofLender), List.of());
+        market.restart();
+        cluster.report(List.of(ofJob), List.of());
+
+        assertThat(venuesDebt()).isEqualByComparingTo("2.50");
+        assertThat(market.lease(ALICE, workloadId).usedS() - usedS).isEqualTo(2 * HOUR);
     }
 
     @Test
@@ -162,6 +184,29 @@ class OutageHoursTest extends ContractTestBase {
         market.pass(60);
 
         assertThat(reportSpot().accepted()).isZero();
+    }
+
+    private long rentLender(int gpus) {
+        market.act(ALICE, "release", new LeaseId(spotId));
+        market.act(BOB, "release", new LeaseId(standardId));
+        return market.rent(ALICE, Market.h100(gpus, 5, Tier.STANDARD)).leaseId();
+    }
+
+    private JobView runJobAndRelease(long lenderId, int jobGpus) {
+        Task task = RelayTestBase.task("resources: {model: H100, gpus: " + jobGpus + ", hours: 3}\ncommand: train\n");
+        JobView job = market.call(
+                ALICE,
+                "run_job",
+                new RunTask("job", task, Optional.empty(), Optional.empty(), Optional.empty()),
+                JobView.class);
+        market.pass(60);
+        market.act(ALICE, "release", new LeaseId(lenderId));
+        market.work();
+        return job;
+    }
+
+    private Usage.Interval fromNow(long leaseId, int gpus, long durationS) {
+        return new Usage.Interval(leaseId, "n1", market.nowS, market.nowS + durationS, gpus, Optional.empty());
     }
 
     private BigDecimal venuesDebt() {

@@ -42,6 +42,16 @@ public final class Metering {
     /** Bounds the size of a stored lease. */
     private static final int MAX_STEPS = 2_000;
 
+    /** An interval that its leases have counted, with the reasons why they left out all of it, or dropped a part. */
+    private record Applied(Interval interval, List<Lease> leases, List<String> reasons, List<String> dropped) {
+        Optional<String> problem(boolean venuePays) {
+            if (reasons.size() == leases.size() && !venuePays) {
+                return Optional.of(leases.isEmpty() ? "there is no such lease" : reasons.getFirst());
+            }
+            return dropped.stream().findFirst();
+        }
+    }
+
     private final Grid grid;
     private final Settlement settlement;
     private final LostUsage lostUsage;
@@ -70,7 +80,7 @@ public final class Metering {
                 .filter(lease -> lease.use.placeId != 0)
                 .collect(Collectors.groupingBy(Lease::place));
         Map<Long, List<Lease>> places = new LinkedHashMap<>();
-        List<Rejection> rejected = new ArrayList<>();
+        List<Applied> applied = new ArrayList<>();
         for (Interval interval : report.intervals()) {
             List<Lease> leases = places.computeIfAbsent(interval.leaseId(), id -> Stream.concat(
                             grid.leases.find(id).stream(), successors.getOrDefault(id, List.of()).stream())
@@ -80,14 +90,14 @@ public final class Metering {
                     .flatMap(lease -> apply(cluster, lease, interval, dropped).stream())
                     .toList();
 
-            boolean venuePays = settlement.journal.outageHours().onUsage(cluster, leases, interval);
-            if (reasons.size() == leases.size() && !venuePays) {
-                rejected.add(new Rejection(
-                        "lease " + interval.leaseId(),
-                        leases.isEmpty() ? "there is no such lease" : reasons.getFirst()));
-            } else if (!dropped.isEmpty()) {
-                rejected.add(new Rejection("lease " + interval.leaseId(), dropped.getFirst()));
-            }
+            applied.add(new Applied(interval, leases, reasons, dropped));
+        }
+        // The venue pays only for what no interval of the report has billed to a buyer.
+        List<Rejection> rejected = new ArrayList<>();
+        for (Applied each : applied) {
+            boolean venuePays = settlement.journal.outageHours().onUsage(cluster, each.leases, each.interval);
+            each.problem(venuePays)
+                    .ifPresent(reason -> rejected.add(new Rejection("lease " + each.interval.leaseId(), reason)));
         }
         report.intervals().forEach(interval -> places.get(interval.leaseId())
                 .forEach(lease -> countDraws(cluster, lease, interval)));

@@ -32,6 +32,9 @@ public final class Placement {
     /** The venue owes the hours after such a cut up to here, so that a repeated report adds none. */
     public long compensatedS;
 
+    /** Its units that the venue pays for after an outage, under its own lease or under one that had lent them. */
+    public Timeline compensatedUnits = new Timeline();
+
     public Timeline usage = new Timeline();
 
     /** The account's own hours that pay for it, which it neither books nor is billed for. They reach past its end if its lease renews. */

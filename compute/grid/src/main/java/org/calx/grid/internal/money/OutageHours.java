@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import org.calx.grid.internal.money.PaymentCause.Purpose;
 import org.calx.grid.internal.state.Commission;
 import org.calx.grid.internal.state.ContractValue;
-import org.calx.grid.internal.state.Draw;
 import org.calx.grid.internal.state.ModelCurve;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Usage;
@@ -20,6 +19,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Timeline;
 import org.calx.model.Currency;
 import org.calx.service.Outage;
 import org.calx.service.internal.journal.DealId;
@@ -126,9 +126,12 @@ public record OutageHours(Grid grid, GridJournal journal) {
         if (fromS >= toS) {
             return false;
         }
-        long unbilledUnitS = Math.min(interval.units(), cut.units) * (toS - fromS)
+        int reportedUnits = Math.min(interval.units(), cut.units);
+        List<LentUnits> lent = LentUnits.of(grid.leases.open(), lease, cut, fromS, toS);
+        long unbilledUnitS = reportedUnits * (toS - fromS)
                 - cut.drawnUnitS(fromS, toS)
-                - sharedUnitS(lease, cut, fromS, toS)
+                - cut.compensatedUnits.sum(fromS, toS)
+                - lent.stream().mapToLong(LentUnits::paidUnitS).sum()
                 - billedUnitS(place, cut.nodeId, fromS, toS);
         // Many leases can have left the same GPUs before an outage, and only one of them ran on.
         Node node = grid.nodes.require(cut.nodeId);
@@ -141,7 +144,17 @@ public record OutageHours(Grid grid, GridJournal journal) {
         }
         grid.changed(lease);
         cut.compensatedS = toS;
+        cut.compensatedUnits.set(fromS, toS, reportedUnits);
+        for (LentUnits part : lent) {
+            grid.changed(part.lease());
+            part.workload().compensatedUnits.add(part.fromS(), part.toS(), Math.min(reportedUnits, part.unpaidUnits()));
+        }
         grid.changed(node).compensatedUnits.add(fromS, toS, (int) Math.ceilDiv(unitS, toS - fromS));
+        owe(lease, cut, fromS, toS, unitS);
+        return true;
+    }
+
+    private void owe(Lease lease, Placement cut, long fromS, long toS, long unitS) {
         long netMicros = ContractValue.valueMicros(priceMicros(lease, cut, fromS, toS), unitS);
         lease.countOutageRent(netMicros);
         long micros = buy(lease, cut.payee, fromS, unitS, netMicros);
@@ -154,33 +167,6 @@ public record OutageHours(Grid grid, GridJournal journal) {
                 .during(fromS, toS, unitS)
                 .owe(venuesDebt(cut.payee), Posting.Part.OUTAGE, cut.payee, micros)
                 .post();
-        return true;
-    }
-
-    /**
-     * Returns the unit-seconds that the venue has already paid under another lease. A draw ends when its lender is cut, but an agent that has
-     * not heard of the cut still reports the lent units for both leases.
-     */
-    private long sharedUnitS(Lease lease, Placement cut, long fromS, long toS) {
-        long unitS = 0;
-        for (Lease other : grid.leases.open()) {
-            for (Placement paid : other.placements) {
-                long overlapS = Math.min(toS, paid.compensatedS) - Math.max(fromS, paid.toS);
-                if (paid.nodeId == cut.nodeId && overlapS > 0) {
-                    unitS += overlapS
-                            * (lastDrawnUnits(cut, other.id, paid.toS) + lastDrawnUnits(paid, lease.id, cut.toS));
-                }
-            }
-        }
-        return unitS;
-    }
-
-    /** Returns the units of a workload's draws that ended when their lender was cut. */
-    private static int lastDrawnUnits(Placement workload, long lenderId, long cutS) {
-        return workload.draws.stream()
-                .filter(draw -> draw.leaseId() == lenderId && draw.toS() == cutS)
-                .mapToInt(Draw::units)
-                .sum();
     }
 
     private static long billedUnitS(Collection<Lease> leases, long nodeId, long fromS, long toS) {
@@ -194,13 +180,16 @@ public record OutageHours(Grid grid, GridJournal journal) {
 
     /** Takes the units for which the venue pays out of a placement's reported interval, so that no buyer pays for them too. */
     public static void dropCompensated(Placement placement, long fromS, long toS) {
-        TreeMap<Long, Integer> steps = placement.node.compensatedUnits.steps;
+        drop(placement, placement.node.compensatedUnits, placement.node.spec.units(), fromS, toS);
+        drop(placement, placement.compensatedUnits, placement.boughtUnits(fromS), fromS, toS);
+    }
+
+    private static void drop(Placement placement, Timeline compensated, int maxUnits, long fromS, long toS) {
+        TreeMap<Long, Integer> steps = compensated.steps;
         steps.forEach((startS, units) -> {
             if (units > 0) {
                 placement.usage.lower(
-                        Math.max(fromS, startS),
-                        Math.min(toS, steps.higherKey(startS)),
-                        Math.max(0, placement.node.spec.units() - units));
+                        Math.max(fromS, startS), Math.min(toS, steps.higherKey(startS)), Math.max(0, maxUnits - units));
             }
         });
     }

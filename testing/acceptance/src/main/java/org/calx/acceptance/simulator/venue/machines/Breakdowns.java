@@ -12,6 +12,8 @@ import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.internal.state.Draw;
+import org.calx.grid.state.Lease;
 
 /** What goes wrong at providers, by accident or on purpose. */
 final class Breakdowns {
@@ -144,9 +146,22 @@ final class Breakdowns {
 
     /** The venue goes down before an agent has heard of a release. */
     private static void releaseBeforeOutage(Scene scene, Turn turn) {
+        // A lease that lends to a workload comes first, since its agent reports those GPUs twice.
+        List<Long> lenderIds = scene.store
+                .leases
+                .all()
+                .filter(Lease::isLive)
+                .flatMap(lease -> lease.placements.stream())
+                .flatMap(node -> node.draws.stream())
+                .filter(draw -> draw.unitsAt(scene.nowS()) > 0
+                        && !scene.deals.of(draw.leaseId()).isOfContract())
+                .map(Draw::leaseId)
+                .toList();
         scene.withLease(
                 turn,
-                lease -> lease.usedS() > 0 && !scene.deals.of(lease.leaseId()).isOfContract(),
+                lease -> lease.usedS() > 0
+                        && !scene.deals.of(lease.leaseId()).isOfContract()
+                        && (lenderIds.isEmpty() || lenderIds.contains(lease.leaseId())),
                 (buyer, lease) -> {
                     buyer.call(Scene.GRID + "release", "'lease_id': %s", lease.leaseId());
                     scene.world.areas().stream()

@@ -113,6 +113,7 @@ record DeliveredHours(Scene scene) implements Check {
                 && scene.history.wasCalm(scene.nowS(), scene.nowS())
                 && scene.history.faults(deal.view.startS(), deal.view.endS()).noneMatch(History::isLoss);
         if (paidUnitS - paidForLendersUnitS(deal) > ranUnitS + slackS
+                || isDue && Math.min(paidUnitS, paidTwiceUnitS(deal)) > slackS
                 || isDue && paidUnitS + paidUnderWorkloadsUnitS(deal) < ranUnitS - slackS) {
             scene.violate(
                     Promise.NOBODY_PAYS_FOR_ANOTHER,
@@ -127,21 +128,43 @@ record DeliveredHours(Scene scene) implements Check {
      * but the venue pays it under the lease that is reported first.
      */
     private long paidForLendersUnitS(Deal workload) {
-        long unpaidUnitS = scene.deals
+        return Math.min(unpaidLendersUnitS(workload), borrowedOverrunUnitS(workload));
+    }
+
+    private long unpaidLendersUnitS(Deal workload) {
+        return scene.deals
                 .all()
                 .filter(lender -> workload.lenderIds.contains(lender.id()))
                 .mapToLong(lender -> Math.max(0, -overpaidUnitS(lender)))
                 .sum();
-        return Math.min(unpaidUnitS, borrowedOverrunUnitS(workload));
     }
 
-    /** What the venue has paid for borrowed GPUs under the workloads that drew on a lease. */
+    /** What the venue or the buyer has paid for borrowed GPUs under the workloads that drew on a lease. */
     private long paidUnderWorkloadsUnitS(Deal lender) {
-        return scene.deals
-                .all()
-                .filter(workload -> workload.lenderIds.contains(lender.id()))
-                .mapToLong(workload -> Math.clamp(overpaidUnitS(workload), 0, borrowedOverrunUnitS(workload)))
+        return workloadsOf(lender)
+                .mapToLong(workload -> Math.clamp(overpaidUnitS(workload), 0, borrowedOverrunUnitS(workload))
+                        + billedLoansUnitS(lender, workload))
                 .sum();
+    }
+
+    /** What the workloads of a lease were billed for borrowed GPUs that the venue has also paid under their lenders. */
+    private long paidTwiceUnitS(Deal lender) {
+        return workloadsOf(lender)
+                .mapToLong(workload -> Math.max(0, billedLoansUnitS(lender, workload) - unpaidLendersUnitS(workload)))
+                .sum();
+    }
+
+    /** What a workload was billed beyond its own GPUs while its lender ran on. */
+    private long billedLoansUnitS(Deal lender, Deal workload) {
+        return sumOverOverruns(
+                lender,
+                scene.nowS(),
+                (fromS, toS) ->
+                        Hours.billedUnitS(workload.stored(), fromS, toS) - deliveredUnitS(workload, fromS, toS));
+    }
+
+    private Stream<Deal> workloadsOf(Deal lender) {
+        return scene.deals.all().filter(workload -> workload.lenderIds.contains(lender.id()));
     }
 
     private long overpaidUnitS(Deal deal) {

@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.venue.rent;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.LongBinaryOperator;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
@@ -45,6 +46,13 @@ public final class Hours {
         return lease.placements.stream()
                 .mapToLong(placement -> usedUnitS(placement, fromS, toS))
                 .sum();
+    }
+
+    /** Returns the reported unit-seconds of an interval that have a price. */
+    public static long billedUnitS(Lease lease, long fromS, long toS) {
+        NavigableMap<Long, Long> isPriced = new TreeMap<>(lease.pricesMicros);
+        isPriced.replaceAll((_, priceMicros) -> Math.min(priceMicros, 1));
+        return weigh(isPriced, fromS, toS, (startS, endS) -> usedUnitS(lease, startS, endS));
     }
 
     static long missingUnitS(Lease lease, long fromS, long toS) {

@@ -1,0 +1,66 @@
+package org.calx.grid.internal.money;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
+
+/**
+ * Units that a workload drew from a lease until that lease was cut. An agent that has not heard of the cut reports them for both leases.
+ *
+ * @param paidUnits those that the buyer or the venue already pays for as the workload's
+ * @param unpaidUnits those that the venue can still pay for as the lender's
+ */
+record LentUnits(Lease lease, Placement workload, long fromS, long toS, int paidUnits, int unpaidUnits) {
+    /** Returns what a cut placement had lent, for each workload and each part of an interval after the cut. */
+    static List<LentUnits> of(Collection<Lease> leases, Lease lender, Placement cut, long fromS, long toS) {
+        List<LentUnits> parts = new ArrayList<>();
+        long lastS = cut.toS - 1;
+        for (Lease lease : leases) {
+            for (Placement workload : lease.placements) {
+                int lentUnits = workload.nodeId == cut.nodeId ? drawnUnits(workload, lender, lastS) : 0;
+                for (long atS = fromS; lentUnits > 0 && atS < toS; atS = parts.getLast().toS) {
+                    // Units that it now draws from another lease are metered there, and not on the workload.
+                    int addedUnits = workload.boughtUnits(atS) - workload.boughtUnits(lastS);
+                    int units = Math.max(0, Math.min(addedUnits, lentUnits - drawnUnits(workload, lender, atS)));
+                    int unpaid = Math.clamp(unpaidUnits(lease, workload, atS), 0, units);
+                    parts.add(new LentUnits(
+                            lease,
+                            workload,
+                            atS,
+                            Math.min(toS, changeAfterS(lease, workload, atS)),
+                            units - unpaid,
+                            unpaid));
+                }
+            }
+        }
+        return parts;
+    }
+
+    long paidUnitS() {
+        return paidUnits * (toS - fromS);
+    }
+
+    private static int drawnUnits(Placement workload, Lease lender, long atS) {
+        return workload.draws.stream()
+                .filter(draw -> draw.leaseId() == lender.id)
+                .mapToInt(draw -> draw.unitsAt(atS))
+                .sum();
+    }
+
+    /** The time in which a workload could not renew has usage, but no price. */
+    private static long unpaidUnits(Lease lease, Placement workload, long atS) {
+        long billedUnits = lease.valueMicros(atS, atS + 1) > 0 ? workload.usage.sum(atS, atS + 1) : 0;
+        return workload.boughtUnits(atS) - billedUnits - workload.compensatedUnits.sum(atS, atS + 1);
+    }
+
+    private static long changeAfterS(Lease lease, Placement workload, long atS) {
+        return Stream.of(workload.usage.steps, workload.compensatedUnits.steps, lease.pricesMicros)
+                .map(steps -> steps.higherKey(atS))
+                .filter(Objects::nonNull)
+                .reduce(workload.drawEdgeAfterS(atS), Math::min);
+    }
+}
