@@ -151,14 +151,7 @@ class FundLossesTest extends UnitLoanTestBase {
         long sale = venue.act(LENDER, "offer_units", "'symbol': 'H100-2X', 'units': 1825, 'price': 25");
         backUp();
         venue.act(INVESTOR, "buy_units", "'id': " + sale + ", 'units': 1825");
-        venue.order(BORROWER, Venue.FEBRUARY, Side.SELL, 250, 200);
-        venue.order(Venue.MAKER, Venue.FEBRUARY, Side.BUY, 250, 200);
-        venue.drain(BORROWER, 63_000);
-        venue.mark(300);
-        venue.order(Venue.MAKER, Venue.FEBRUARY, Side.SELL, 300, 200);
-        venue.order(BORROWER, Venue.FEBRUARY, Side.BUY, 300, 200);
-        venue.done(venue.operator.declareDefault(BORROWER, false));
-        venue.done(venue.operator.closeDefault(BORROWER, Currency.USD, 0));
+        defaultOnTheFund();
         if ("haircut".equals(lostUpTo)) {
             venue.minute();
             loseAndBook();
@@ -178,6 +171,58 @@ class FundLossesTest extends UnitLoanTestBase {
 
         assertThat(venue.cash(LENDER).subtract(lenders)).isEqualByComparingTo("6000");
         assertThat(venue.cash(INVESTOR).subtract(investors)).isEqualByComparingTo("2000");
+    }
+
+    /** Each repayment brings a quarter back to the defaulter, which repays that too. */
+    @Test
+    void aDefaultersOwnShareStopsCirclingBelowACent() {
+        defaultWithUnits(1_825);
+        BigDecimal before = venue.cash(LENDER);
+
+        venue.done(venue.operator.deposit(BORROWER, Currency.USD, Currency.MICROS));
+        passMinutes(20);
+
+        assertThat(venue.cash(LENDER).subtract(before))
+                .as("0.75 x (1 + 1/4 + 1/16 + 1/64)")
+                .isBetween(new BigDecimal("0.99609"), new BigDecimal("0.99610"));
+    }
+
+    @Test
+    void theOperatorCanFinishADefaultWhileCashKeepsArriving() {
+        defaultWithUnits(7_300);
+        venue.done(venue.operator.declareDefault(BORROWER, true));
+
+        for (int round = 0; round < 20; round++) {
+            venue.done(venue.operator.deposit(BORROWER, Currency.USD, Currency.MICROS));
+            venue.skip(Duration.ofMinutes(1));
+            venue.cycle();
+        }
+
+        assertThat(venue.finance.runtime.venue().obligations().declaredDefaults())
+                .isEmpty();
+    }
+
+    private void defaultWithUnits(long units) {
+        long sale = venue.act(LENDER, "offer_units", "'symbol': 'H100-2X', 'price': 1, 'units': " + units);
+        venue.act(BORROWER, "buy_units", "'id': " + sale + ", 'units': " + units);
+        defaultOnTheFund();
+        // Its units keep the default open until the next NAV.
+        passMinutes(2);
+    }
+
+    private void defaultOnTheFund() {
+        venue.order(BORROWER, Venue.FEBRUARY, Side.SELL, 250, 200);
+        venue.order(Venue.MAKER, Venue.FEBRUARY, Side.BUY, 250, 200);
+        venue.drain(BORROWER, 63_000);
+        venue.mark(300);
+        venue.order(Venue.MAKER, Venue.FEBRUARY, Side.SELL, 300, 200);
+        venue.order(BORROWER, Venue.FEBRUARY, Side.BUY, 300, 200);
+        venue.done(venue.operator.declareDefault(BORROWER, false));
+        venue.done(venue.operator.closeDefault(BORROWER, Currency.USD, 0));
+    }
+
+    private void passMinutes(int minutes) {
+        IntStream.range(0, minutes).forEach(_ -> venue.minute());
     }
 
     private void open(long ticks) {

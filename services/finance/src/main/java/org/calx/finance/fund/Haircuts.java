@@ -45,7 +45,9 @@ record Haircuts(Books books, Fund fund) {
     /** A closed account can receive nothing, so the fund keeps its share. */
     private void apply(int defaulterId, int account, long micros) {
         fund.addHaircut(defaulterId, account, micros);
-        if (micros < 0
+        // The defaulter repays with its own share again, so its last micro would circle for ever.
+        long minMicros = account == defaulterId ? Money.CENT_MICROS : 1;
+        if (-micros >= minMicros
                 && books.venue.accounts().find(account).stream()
                         .noneMatch(view -> view.status() == AccountStatus.CLOSED)) {
             fund.owe(account, -micros);

@@ -72,6 +72,14 @@ public final class Estate {
         boolean canRepay = creditors
                 .declaration()
                 .anyMatch(row -> row.unrecoveredMicros() > 0 && Withdrawable.micros(account, row.currency()) > 0);
+        // The end repays too. It must not wait for an empty account, since cash can arrive in every round.
+        boolean isLastRepayment = isFinishing
+                && !isInDebt
+                && !isTrading()
+                && creditors
+                        .declaration()
+                        .anyMatch(row ->
+                                row.unrecoveredMicros() > Math.max(0, Withdrawable.micros(account, row.currency())));
         long claimedMicros = creditors.secondRankMicros();
         boolean awaitsBuyIn = !isFinishing && creditors.unitLoans().stream().anyMatch(UnitLoan::isActive);
         boolean areClaimsKnown = isFinishing
@@ -84,7 +92,7 @@ public final class Estate {
                 && claimedMicros > 0
                 && (areClaimsKnown || cashMicros >= claimedMicros)) {
             collect(Math.min(cashMicros, claimedMicros));
-        } else if (canRepay || open.raisedS == 0) {
+        } else if (canRepay && !isLastRepayment || open.raisedS == 0) {
             settle(false);
         } else if (!isInDebt && (open.waitingFor.isEmpty() || isFinishing && !isTrading())) {
             settle(true);

@@ -38,7 +38,8 @@ record FundHaircuts(Commit commit, Doc fund) {
         long micros = Math.min(Math.abs(signedMicros), undivided.get(Long.toString(defaulterId)));
         undivided.add(defaulterId, -micros);
         fund.part("haircuts/" + defaulterId).add(accountId, Long.signum(signedMicros) * micros);
-        if (signedMicros < 0 && commit.log.account(accountId).status() != AccountStatus.CLOSED) {
+        boolean isKept = accountId == defaulterId && micros < Arithmetic.CENT;
+        if (signedMicros < 0 && !isKept && commit.log.account(accountId).status() != AccountStatus.CLOSED) {
             fund.at("owed").add(accountId, micros);
         }
     }
