@@ -34,6 +34,13 @@ function configureMarkdown(markdown) {
   markdown.renderer.rules.code_inline = (...all) => inlineCode(...all).replace('<code', '<code v-pre');
 }
 
+/** The copy button leaves out a command's comment, which macOS's default shell would pass on as arguments. */
+const uncopiedComments = {
+  span(node) {
+    if (this.options.lang === 'sh' && /^\s*# /.test(node.children[0].value)) this.addClassToHast(node, 'vp-copy-ignore');
+  },
+};
+
 export default defineConfig({
   title: 'Calx',
   description: 'The manual of Calx, an open exchange for computing power',
@@ -49,6 +56,7 @@ export default defineConfig({
     attrs: { disable: true },
     anchor: { slugify },
     languageAlias: { hocon: 'hcl' },
+    codeTransformers: [uncopiedComments],
     config: configureMarkdown,
   },
   vite: { plugins: [searchPlugin()], build: { chunkSizeWarningLimit: 4000, reportCompressedSize: false } },

@@ -74,7 +74,7 @@ final class CollectorSections {
     }
 
     /**
-     * Their part of the index's file. A copy of the venue asks no source, and a restart changes no product's benchmark.
+     * The collectors' part of the index's file. A copy of the venue asks no source, and a restart changes no product's benchmark.
      *
      * @throws org.calx.app.UserError if an outside benchmark in force has lost its collector
      */

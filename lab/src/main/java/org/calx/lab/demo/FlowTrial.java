@@ -60,7 +60,7 @@ public record FlowTrial(List<Double> dailyProfits, Spoofed spoofer) {
                         model.withValidated(true).json()));
     }
 
-    /** The same with the model that {@code calx bench maker-flow} has trained, for the length of a demo's business dates. */
+    /** The settings with the model that {@code calx bench maker-flow} has trained, for the length of a demo's business dates. */
     static MakerSettings trained(MakerSettings settings, DemoConfig config) {
         try (InputStream file = FlowTrial.class.getResourceAsStream("flow-model.json")) {
             FlowModel model = FlowModel.ofJson(new String(file.readAllBytes(), StandardCharsets.UTF_8));

@@ -211,7 +211,7 @@ public final class Matcher {
         return cheapest(want, eligible, false, netPrice(want));
     }
 
-    /** The same for hours whose net price is agreed apart from the cluster's list. */
+    /** The best cluster for hours whose net price is agreed apart from the cluster's list. */
     Optional<Match> cheapestAt(Want want, long priceMicros, Predicate<Cluster> eligible) {
         return cheapest(want, eligible, false, _ -> priceMicros);
     }

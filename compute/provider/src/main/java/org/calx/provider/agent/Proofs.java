@@ -89,7 +89,7 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         return run(_ -> true);
     }
 
-    /** The same for some features. The servers of a cluster prove their own. */
+    /** Runs the proofs of some features, and saves what failed. The servers of a cluster prove their own. */
     List<Check> run(Predicate<String> isWanted) {
         Optional<Engine.Node> node = engine.nodes().stream()
                 .filter(each -> each.availability() == Engine.Availability.UP)

@@ -50,7 +50,7 @@ final class Margins {
         return byCurrency(owner, Map.of());
     }
 
-    /** The same after trades in instruments that the account holds or has an order in. */
+    /** The margin by currency after trades in instruments that the account holds or has an order in. */
     Map<String, Long> byCurrency(Client owner, Map<Market, Long> addedLots) {
         Map<String, Long> sums = portfolios(owner, List.of(), addedLots);
         owner.account.positions().forEach((held, position) -> {

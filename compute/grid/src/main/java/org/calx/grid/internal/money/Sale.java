@@ -76,7 +76,7 @@ public final class Sale {
         return taxMicros;
     }
 
-    /** Their highest rate, in hundredths of a percent. */
+    /** The highest tax rate of the payments so far, in hundredths of a percent. */
     public long maxBps() {
         return maxBps;
     }

@@ -51,7 +51,7 @@ record Printout(StoredPaper paper, Optional<Invoice.Party> addressee, Optional<S
                 new PaperPage(language.filter("zh"::equals).isPresent()));
     }
 
-    /** The same with the account's name, if the paper was issued to the account's number. */
+    /** This printout with the account's name, if the paper was issued to the account's number. */
     Printout named(AccountNames names) {
         return addressee
                 .filter(Papers.unnamed(paper.accountId())::equals)

@@ -17,7 +17,7 @@ import org.calx.app.UserError;
  * @param features what every server had when the cluster joined
  */
 public record ClusterSettings(List<String> servers, Path keyFile, String headId, Set<String> features) {
-    /** Their file in an agent's folder, which only a head has. */
+    /** The settings' file in an agent's folder, which only a head has. */
     public static Path file(Path agentFolder) {
         return agentFolder.resolve("servers.json");
     }

@@ -67,7 +67,7 @@ public record IndexTracking(
                 Optional.empty());
     }
 
-    /** The same, with the advice to use another product. */
+    /** A copy with the advice to use another product. */
     public IndexTracking suggesting(String other) {
         return new IndexTracking(
                 product,
@@ -80,7 +80,7 @@ public record IndexTracking(
                 slope);
     }
 
-    /** The same, with the slope of the product's curve. */
+    /** A copy with the slope of the product's curve. */
     public IndexTracking with(SlopeEvidence evidence) {
         return new IndexTracking(
                 product, tradeWeight, venue, own, warning, advice, fittingProduct, Optional.of(evidence));

@@ -31,7 +31,7 @@ final class Differences {
         }
     }
 
-    /** The same if rounding explains a difference up to some amount. */
+    /** Records a difference between two amounts, unless it is small enough for rounding to explain. */
     void compare(String source, String subject, BigDecimal stated, BigDecimal actual, BigDecimal explained) {
         if (stated.subtract(actual).abs().compareTo(explained) > 0) {
             compare(source, subject, stated, actual);
