@@ -68,6 +68,7 @@ public final class GatewayServer implements AutoCloseable {
     /** Part of the memory that may be taken by what waits for readers, as characters of one byte. */
     private static final int WAITING_PART = 6;
 
+    private static final int MIN_HANDSHAKES = 64;
     private static final long KNOCK_NS = Duration.ofSeconds(10).toNanos();
 
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
@@ -194,7 +195,8 @@ public final class GatewayServer implements AutoCloseable {
                 .addRouting(WsRouting.builder().endpoint("/ws/api/v2", new WsListener() {}))
                 .build();
         Door door = new Door(webSockets(config), config.limits().maxConnections(), notes::relay);
-        WebPort port = new WebPort(config.host(), config.port(), door, router);
+        int maxHandshakes = Math.max(MIN_HANDSHAKES, config.limits().maxConnections());
+        WebPort port = new WebPort(config.host(), config.port(), door, router, maxHandshakes, false);
         tls.ifPresent(pem -> port.useTls(pem.files().read().sslContext()));
         return port;
     }

@@ -1,6 +1,7 @@
 package org.calx.gateway.rpc;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.calx.gateway.channel.Subscriber;
 import org.calx.support.internal.limits.Limit;
@@ -11,7 +12,10 @@ import org.calx.support.internal.limits.TrustLevels;
 
 /** Counts signed-in connections by account and trust level, for each protocol apart. More keys give an account no more. Thread-safe. */
 final class AccountConnections {
-    private record Counted(int accountId, Slots.Slot slot) {}
+    /** Stands for direct and relayed places together, where only the account's own limit applies. */
+    private static final int ANY_PLACES = Integer.MAX_VALUE;
+
+    private record Counted(int accountId, List<Slots.Slot> slots) {}
 
     /** Clients of relays have other places than direct ones. */
     private record Protocol(Class<?> type, int places) {}
@@ -51,21 +55,23 @@ final class AccountConnections {
             return;
         }
 
-        Slots slots = byProtocol.computeIfAbsent(
-                new Protocol(connection.getClass(), connection.maxConnections()),
-                _ -> new Slots(levels, Limit.CONNECTIONS, connection.maxConnections()));
+        Slots.Slot ofAccount = Slots.Slot.NONE;
         try {
-            counted.put(connection, new Counted(accountId, take(slots, accountId)));
+            ofAccount = take(new Protocol(connection.getClass(), ANY_PLACES), accountId);
+            Slots.Slot ofLevel = take(new Protocol(connection.getClass(), connection.maxConnections()), accountId);
+            counted.put(connection, new Counted(accountId, List.of(ofAccount, ofLevel)));
         } catch (LimitReachedException e) {
+            ofAccount.close();
             throw RpcException.accountLimit(e.getMessage());
         }
         if (before != null) {
-            before.slot.close();
+            before.slots.forEach(Slots.Slot::close);
         }
     }
 
     /** A sweep visits every connection, so it runs only when a place is missing or their number has doubled. */
-    private Slots.Slot take(Slots slots, int accountId) {
+    private Slots.Slot take(Protocol protocol, int accountId) {
+        Slots slots = byProtocol.computeIfAbsent(protocol, _ -> new Slots(levels, Limit.CONNECTIONS, protocol.places));
         if (counted.size() > 2 * countedAfterSweep) {
             sweep();
         }
@@ -81,7 +87,7 @@ final class AccountConnections {
         counted.entrySet().removeIf(each -> {
             boolean isClosed = !each.getKey().isOpen();
             if (isClosed) {
-                each.getValue().slot.close();
+                each.getValue().slots.forEach(Slots.Slot::close);
             }
             return isClosed;
         });

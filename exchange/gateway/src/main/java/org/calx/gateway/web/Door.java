@@ -3,8 +3,11 @@ package org.calx.gateway.web;
 import io.helidon.common.buffers.BufferData;
 import io.helidon.common.concurrency.limits.Limit;
 import io.helidon.common.task.InterruptableTask;
+import io.helidon.http.HeaderName;
+import io.helidon.http.HeaderNames;
 import io.helidon.http.Headers;
 import io.helidon.http.HttpPrologue;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.http1.Http1Config;
 import io.helidon.webserver.http1.Http1ConnectionListener;
@@ -16,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.calx.gateway.internal.io.AcceptedSocket;
 import org.calx.gateway.internal.relay.RelayConnection;
@@ -39,6 +43,10 @@ public final class Door implements ServerConnectionSelector {
                     + "Content-Type: text/plain\r\nContent-Length: 21\r\n\r\ntoo many connections\n")
             .getBytes(StandardCharsets.US_ASCII);
 
+    private static final HeaderName RELAY_HEADER = HeaderNames.create(WebSocketUpgrade.RELAY_HEADER);
+    private static final String ALL_RELAYS = "relays";
+
+    private final Set<ConnectionContext> fromRelays = ConcurrentHashMap.newKeySet();
     private final ServerConnectionSelector http;
     private final Shares places;
     private final WebSocketUpgrade webSockets;
@@ -80,11 +88,29 @@ public final class Door implements ServerConnectionSelector {
 
     @Override
     public ServerConnection connection(ConnectionContext context) {
+        return places.take(owner(context), 1) ? new Inside(open(context), context) : new Outside(context);
+    }
+
+    private String owner(ConnectionContext context) {
         String peer = context.remotePeer().host();
         // A proxy's connections carry many clients, whose own shares apply once a request names them.
-        String address =
-                webSockets.isProxy(peer) ? peer + " " + context.remotePeer().port() : peer;
-        return places.take(address, 1) ? new Inside(open(context), address) : new Outside(context);
+        return webSockets.isProxy(peer) ? peer + " " + context.remotePeer().port() : peer;
+    }
+
+    /** The HTTP connections of all relays have one share together, so that any number of relays leave room for direct clients. */
+    private void countIfRelayed(ConnectionContext context, Headers headers) {
+        boolean isRelayed = headers.contains(RELAY_HEADER)
+                && !headers.contains(HeaderNames.UPGRADE)
+                && webSockets.isProxy(context.remotePeer().host());
+        if (!isRelayed || fromRelays.contains(context)) {
+            return;
+        }
+        if (!places.take(ALL_RELAYS, 1)) {
+            context.dataWriter().writeNow(BufferData.create(FULL));
+            throw new CloseConnectionException("the relays have their share of connections");
+        }
+        places.give(owner(context), 1);
+        fromRelays.add(context);
     }
 
     private ServerConnection open(ConnectionContext context) {
@@ -95,13 +121,14 @@ public final class Door implements ServerConnectionSelector {
     }
 
     /** Requests that come without a pause let other connections go first: virtual threads are not interrupted by the clock. */
-    private static final class Manners implements Http1ConnectionListener {
+    private final class Manners implements Http1ConnectionListener {
         /** Called from here, because Helidon calls no listener at all when it is given several. */
         private final WebSocketHandshake handshake = new WebSocketHandshake();
 
         @Override
         public void headers(ConnectionContext context, Headers headers) {
             handshake.headers(context, headers);
+            countIfRelayed(context, headers);
         }
 
         @Override
@@ -113,11 +140,11 @@ public final class Door implements ServerConnectionSelector {
     /** A connection that has a place, which is free again when it ends. */
     private final class Inside implements ServerConnection, InterruptableTask<Void> {
         private final ServerConnection connection;
-        private final String address;
+        private final ConnectionContext context;
 
-        Inside(ServerConnection connection, String address) {
+        Inside(ServerConnection connection, ConnectionContext context) {
             this.connection = connection;
-            this.address = address;
+            this.context = context;
         }
 
         @Override
@@ -125,7 +152,7 @@ public final class Door implements ServerConnectionSelector {
             try {
                 connection.handle(limit);
             } finally {
-                places.give(address, 1);
+                places.give(fromRelays.remove(context) ? ALL_RELAYS : owner(context), 1);
             }
         }
 

@@ -1,6 +1,7 @@
 package org.calx.gateway.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.testkit.venue.SmallVenue.KEY;
 import static org.calx.testkit.venue.SmallVenue.SECRET;
 import static org.calx.testkit.venue.SmallVenue.SYMBOL;
@@ -32,23 +33,38 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a relay passes on to its gateway, over a line that can lose answers. */
 class RelayLimitsTest {
     private static final InetAddress LOCAL = InetAddress.getLoopbackAddress();
+    private static final int READ_TIMEOUT_MS = 60_000;
+
+    /** The gateway's connections, and also the waiting sockets of a small relay. */
+    private static final int PLACES = 64;
 
     private final List<AutoCloseable> opened = new CopyOnWriteArrayList<>();
     private final GatewayVenue venue =
-            keep(new GatewayVenue(config -> config.withExposure(new Exposure(IpRanges.parse("127.0.0.1"), true))));
+            keep(new GatewayVenue(config -> config.withExposure(new Exposure(IpRanges.parse("127.0.0.1"), true))
+                    .withLimits(config.limits().withMaxConnections(PLACES / 2))));
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicInteger connections = new AtomicInteger();
+    private final AtomicInteger endedConnections = new AtomicInteger();
     private volatile boolean losesHttpAnswers;
     private RelayServer relay;
+    private int linePort;
+
+    @TempDir
+    private Path folder;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws IOException {
+    void start() throws IOException {
         keep(threads::shutdownNow);
         ServerSocket line = keep(new ServerSocket(0, 0, LOCAL));
         threads.submit(() -> connectAll(line));
+        linePort = line.getLocalPort();
+        startRelay(4);
+    }
+
+    private void startRelay(int webSockets) throws IOException {
         String text =
-                "follow = [\"http://127.0.0.1:%d\"], http = \"127.0.0.1:0\", web-sockets = 4, trusted-proxies = [\"127.0.0.1\"]";
-        Path file = Files.writeString(folder.resolve("relay.conf"), text.formatted(line.getLocalPort()));
+                "follow = [\"http://127.0.0.1:%d\"], http = \"127.0.0.1:0\", web-sockets = %d, trusted-proxies = [\"127.0.0.1\"]";
+        Path file = Files.writeString(folder.resolve("relay.conf"), text.formatted(linePort, webSockets));
         relay = keep(new RelayServer(RelaySettings.read(file)));
         Poll.until("the relay is ready", relay::isReady);
     }
@@ -81,6 +97,63 @@ class RelayLimitsTest {
     }
 
     @Test
+    void idleAndHalfSentConnectionsMakeRoomForNewOnes() throws IOException {
+        String body = "{\"id\":1,\"method\":\"public/test\"" + " ".repeat(50_000) + "}";
+        TestClient subscriber = keep(new TestClient("http://127.0.0.1:" + relay.port()));
+        subscriber.result("public/test", "{}");
+        Socket busy = request("POST /api/v2", "Content-Length: " + body.length());
+        Poll.until("it waits at the gateway", () -> connections.get() == 2);
+        Socket neighbour = connect(InetAddress.ofLiteral("127.0.0.2"));
+        Socket silent = connect(LOCAL);
+        List<Socket> answered =
+                List.of(request("GET /livez", "Accept: */*"), request("GET /livez", "Content-Length: 9"));
+        for (Socket each : answered) {
+            assertThat(answer(each)).isEqualTo("HTTP/1.1 200");
+        }
+
+        for (int i = 0; i < PLACES; i++) {
+            send(connect(LOCAL), "GET / HTTP/1.1\r\nHo");
+        }
+
+        assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        for (Socket each : answered) {
+            assertThat(each.getInputStream().readAllBytes())
+                    .as("the rest, up to the close")
+                    .isNotEmpty();
+        }
+        assertThat(answer(request("GET /readyz", "Accept: */*"))).isEqualTo("HTTP/1.1 200");
+        assertThat(answer(send(neighbour, "GET /livez HTTP/1.1\r\nHost: localhost\r\n\r\n")))
+                .isEqualTo("HTTP/1.1 200");
+        assertThat(answer(send(busy, body))).isEqualTo("HTTP/1.1 200");
+        subscriber.result("public/test", "{}");
+    }
+
+    @Test
+    void allRelaysTogetherLeaveHalfOfAGatewaysConnections() throws IOException {
+        for (int relays = 0; relays < 2; relays++) {
+            startRelay(PLACES);
+            for (int i = 0; i < PLACES / 2; i++) {
+                request("POST /api/v2", "Content-Length: 9");
+            }
+        }
+        Poll.until("the gateway has rejected half", () -> endedConnections.get() >= PLACES / 2);
+
+        keep(new TestClient(venue)).result("public/test", "{}");
+        startRelay(PLACES);
+    }
+
+    @Test
+    void theWebSocketsMustFitTheOpenFiles() throws IOException {
+        String text = "follow = [\"" + venue.url() + "\"], http = \"127.0.0.1:0\"";
+        Path file = Files.writeString(folder.resolve("other.conf"), text);
+        assertThat(RelaySettings.read(file, 65_536).limits().maxConnections()).isEqualTo(19_000);
+        assertThat(RelaySettings.read(file, 4_000).limits().maxConnections()).isEqualTo(1_500);
+
+        Files.writeString(file, text + ", web-sockets = 1501");
+        assertThatThrownBy(() -> RelaySettings.read(file, 4_000)).hasMessageContaining("needs 4001 open files");
+    }
+
+    @Test
     void aTokenInTheParametersDecidesTheUnitOfAmounts() {
         String book = "book." + SYMBOL + ".raw";
         TestClient direct = keep(new TestClient(venue));
@@ -104,8 +177,16 @@ class RelayLimitsTest {
 
     /** By hand, since the JDK's client repeats requests. */
     private Socket request(String methodAndPath, String header) throws IOException {
-        Socket socket = keep(new Socket(LOCAL, relay.port()));
-        String text = methodAndPath + " HTTP/1.1\r\nHost: localhost\r\n" + header + "\r\n\r\n";
+        return send(connect(LOCAL), methodAndPath + " HTTP/1.1\r\nHost: localhost\r\n" + header + "\r\n\r\n");
+    }
+
+    private Socket connect(InetAddress from) throws IOException {
+        Socket socket = keep(new Socket(LOCAL, relay.port(), from, 0));
+        socket.setSoTimeout(READ_TIMEOUT_MS);
+        return socket;
+    }
+
+    private static Socket send(Socket socket, String text) throws IOException {
         socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
@@ -127,6 +208,8 @@ class RelayLimitsTest {
                     return isLossy
                             ? far.getInputStream().read()
                             : far.getInputStream().transferTo(near.getOutputStream());
+                } finally {
+                    endedConnections.incrementAndGet();
                 }
             });
         }

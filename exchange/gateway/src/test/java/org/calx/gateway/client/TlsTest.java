@@ -185,7 +185,7 @@ class TlsTest {
                     new WebSocketUpgrade(WsConfig.create(), new Entrance(null), 1),
                     1,
                     () -> Optional.of(new InetSocketAddress(loopback, relay.getLocalPort())));
-            WebPort port = new WebPort(loopback.getHostAddress(), 0, door, Router.empty());
+            WebPort port = new WebPort(loopback.getHostAddress(), 0, door, Router.empty(), 1, false);
             port.useTls(write(first, first).files().read().sslContext());
             port.start();
             try (Socket client = first.trusted().getSocketFactory().createSocket(loopback, port.port())) {
@@ -199,6 +199,24 @@ class TlsTest {
             } finally {
                 port.stop();
             }
+        }
+    }
+
+    @Test
+    void oneUnfinishedHandshakeTooManyClosesTheOldest() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        Door door = new Door(new WebSocketUpgrade(WsConfig.create(), new Entrance(null), 1), 1);
+        WebPort port = new WebPort(loopback.getHostAddress(), 0, door, Router.empty(), 1, false);
+        port.useTls(write(first, first).files().read().sslContext());
+        port.start();
+        try (Socket silent = new Socket(loopback, port.port());
+                SSLSocket next = (SSLSocket) first.trusted().getSocketFactory().createSocket(loopback, port.port())) {
+            next.startHandshake();
+            // Shorter than the port's own timeout for a handshake.
+            silent.setSoTimeout(20_000);
+            assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        } finally {
+            port.stop();
         }
     }
 

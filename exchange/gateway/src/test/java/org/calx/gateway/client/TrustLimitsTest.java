@@ -16,8 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.calx.app.config.ConfigFile;
+import org.calx.gateway.auth.IpRanges;
 import org.calx.gateway.forward.ServiceEndpoint;
 import org.calx.gateway.internal.TrustLimits;
+import org.calx.gateway.internal.fanout.RelayServer;
+import org.calx.gateway.internal.fanout.RelaySettings;
+import org.calx.gateway.web.Exposure;
 import org.calx.model.ProtocolVersion;
 import org.calx.support.internal.limits.Limits;
 import org.calx.testkit.client.TestClient;
@@ -43,6 +47,28 @@ class TrustLimitsTest {
             }
             Poll.until("the first is closed", () -> venue.gateway.openConnections() == 1);
             second.signIn(READER_KEY, READER_SECRET);
+        }
+    }
+
+    @Test
+    void relayedAndDirectConnectionsCountTogether(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("gateway.conf"), "limits.paying.connections = 1");
+        TrustLimits limits = new TrustLimits(Limits.read(ConfigFile.readWithAnyKeys(file)));
+        Exposure trusting = new Exposure(IpRanges.parse("127.0.0.1"), true);
+        String settings = "http = \"127.0.0.1:0\", follow = [\"%s\"]";
+        try (GatewayVenue venue =
+                        new GatewayVenue(ProtocolVersion.newest(), config -> config.withExposure(trusting), limits);
+                RelayServer relay = new RelayServer(RelaySettings.read(
+                        Files.writeString(folder.resolve("relay.conf"), settings.formatted(venue.url()))))) {
+            Poll.until("the relay is ready", relay::isReady);
+            try (TestClient relayed = new TestClient("http://127.0.0.1:" + relay.port())) {
+                try (TestClient _ = new TestClient(venue).signIn(KEY, SECRET)) {
+                    assertThat(relayed.error("public/auth", READER_LOGIN).toString())
+                            .contains("limits.paying.connections = 1");
+                }
+                Poll.until("the direct one is closed", () -> venue.gateway.openConnections() == 0);
+                relayed.signIn(READER_KEY, READER_SECRET);
+            }
         }
     }
 

@@ -2,6 +2,7 @@ package org.calx.gateway.internal.fanout;
 
 import io.helidon.http.HeaderNames;
 import io.helidon.http.Status;
+import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.http.ServerRequest;
 import io.helidon.webserver.http.ServerResponse;
 import java.io.IOException;
@@ -9,14 +10,18 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.Flow;
+import java.util.concurrent.SubmissionPublisher;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
+import org.calx.api.internal.env.Environment;
+import org.calx.gateway.internal.port.WebPort;
 import org.calx.gateway.session.Shares;
+import org.calx.gateway.web.WebSocketUpgrade;
 
 /** Passes a relay's HTTP requests upstream: the page, calls and bulk data. */
 final class HttpProxy {
@@ -26,11 +31,13 @@ final class HttpProxy {
             "(?i)connection|keep-alive|upgrade|expect|host|te|http2-settings|content-length|(accept|transfer)-encoding|x-forwarded-for");
 
     /** Each open request takes one of the gateway's connections, which its own clients need too. */
-    private static final int MAX_OPEN_REQUESTS = 512;
+    static final int MAX_OPEN_REQUESTS = 512;
 
     private final Shares places;
+    private final WebPort port;
 
-    HttpProxy(int maxClients) {
+    HttpProxy(int maxClients, WebPort port) {
+        this.port = port;
         places = new Shares(Math.min(maxClients, MAX_OPEN_REQUESTS));
     }
 
@@ -43,8 +50,10 @@ final class HttpProxy {
             return;
         }
         try {
+            port.setBusy(true);
             exchange(upstream, address, request, response);
         } finally {
+            port.setBusy(false);
             places.give(address, 1);
         }
     }
@@ -60,8 +69,9 @@ final class HttpProxy {
             return;
         } catch (IOException _) {
             response.status(Status.BAD_GATEWAY_502)
+                    .header(HeaderNames.CONNECTION, "close")
                     .send("no answer from the gateway; a command may have taken effect\n");
-            return;
+            throw new CloseConnectionException("another thread may still read the body");
         }
         response.status(answer.statusCode());
         answer.headers().map().forEach((name, values) -> {
@@ -94,6 +104,7 @@ final class HttpProxy {
                 .filter(header -> !OWN_HEADERS.matcher(header.name()).matches())
                 .forEach(header -> copy.header(header.name(), header.values()));
         copy.method(request.prologue().method().text(), new SingleUseBody(request));
+        copy.setHeader(WebSocketUpgrade.RELAY_HEADER, "1");
         return copy.header("X-Forwarded-For", address).timeout(TIMEOUT).build();
     }
 
@@ -119,9 +130,30 @@ final class HttpProxy {
                     : 0;
         }
 
+        /** Reads on its own thread. On the JDK's, a slow body holds back the headers by which the gateway counts the connection. */
         @Override
         public void subscribe(Flow.Subscriber<? super ByteBuffer> subscriber) {
-            BodyPublishers.ofInputStream(request.content()::inputStream).subscribe(subscriber);
+            SubmissionPublisher<ByteBuffer> parts = new SubmissionPublisher<>(Thread::startVirtualThread, 1);
+            parts.subscribe(subscriber);
+            Environment.start(Thread.ofVirtual().unstarted(() -> publish(parts)));
+        }
+
+        private void publish(SubmissionPublisher<ByteBuffer> parts) {
+            try {
+                InputStream body = request.content().inputStream();
+                byte[] part = body.readNBytes(Packet.WINDOW_BYTES);
+                while (part.length > 0) {
+                    // Reads ahead, so that the body has ended before the answer can come.
+                    ByteBuffer full = ByteBuffer.wrap(part);
+                    part = body.readNBytes(Packet.WINDOW_BYTES);
+                    if (parts.offer(full, TIMEOUT.toSeconds(), TimeUnit.SECONDS, null) < 0) {
+                        throw new IOException("the upstream does not read");
+                    }
+                }
+                parts.close();
+            } catch (IOException | RuntimeException e) {
+                parts.closeExceptionally(e);
+            }
         }
     }
 }

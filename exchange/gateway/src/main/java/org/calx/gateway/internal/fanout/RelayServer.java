@@ -47,6 +47,8 @@ public final class RelayServer implements AutoCloseable {
     private static final System.Logger LOG = System.getLogger(RelayServer.class.getName());
     private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
     private static final int WAITING_PART_OF_HEAP = 6;
+    private static final int MIN_WAITING_SOCKETS = 64;
+    private static final int MAX_WAITING_SOCKETS = 1_024;
     private static final String NOT_READY = "the relay has no connection to a gateway";
 
     private final RelaySettings settings;
@@ -72,16 +74,17 @@ public final class RelayServer implements AutoCloseable {
         GatewayLimits limits = settings.limits();
         count = new ConnectionCount(limits.maxConnections());
         rates = new RateLimiter(limits, Environment::nanoTime);
-        proxy = new HttpProxy(limits.maxConnections());
         Router router = Router.builder()
                 .addRouting(HttpRouting.builder().any(this::serveHttp))
                 .addRouting(WsRouting.builder().endpoint(PATH, new WsListener() {}))
                 .build();
         WebSocketUpgrade upgrade =
                 new WebSocketUpgrade(WsConfig.create(), settings.exposure(), this::accept, limits.maxMessageBytes());
-        // WebSockets leave these places once they are open, so a relay needs half of what a gateway has.
-        Door places = new Door(upgrade, limits.maxConnections() / 2);
-        port = new WebPort(settings.http().host(), settings.http().port(), places, router);
+        // WebSockets leave these places once they are open.
+        Door places = new Door(upgrade, MAX_WAITING_SOCKETS + HttpProxy.MAX_OPEN_REQUESTS);
+        int maxWaiting = Math.clamp(limits.maxConnections(), MIN_WAITING_SOCKETS, MAX_WAITING_SOCKETS);
+        port = new WebPort(settings.http().host(), settings.http().port(), places, router, maxWaiting, true);
+        proxy = new HttpProxy(limits.maxConnections(), port);
         settings.tls().ifPresent(pem -> port.useTls(pem.files().read().sslContext()));
         port.start();
         if (!port.isRunning()) {
@@ -106,6 +109,7 @@ public final class RelayServer implements AutoCloseable {
     }
 
     private Connection accept(boolean isFollower) {
+        port.setBusy(true);
         SharedFeed source = feed;
         if (!isFollower || source == null) {
             return client(source, count);

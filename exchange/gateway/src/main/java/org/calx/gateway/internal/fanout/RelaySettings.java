@@ -1,6 +1,8 @@
 package org.calx.gateway.internal.fanout;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -48,10 +50,25 @@ public record RelaySettings(
     private static final int DEFAULT_WEB_SOCKETS = 19_000;
     private static final int MAX_WEB_SOCKETS = 200_000;
 
+    /** The open files for waiting sockets, both ends of each open HTTP request, followers and the JVM. */
+    private static final int OTHER_OPEN_FILES = 2_500;
+
     /** Reads and checks a file. */
     public static RelaySettings read(Path file) {
+        long maxOpenFiles = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                ? unix.getMaxFileDescriptorCount()
+                : Long.MAX_VALUE;
+        return read(file, maxOpenFiles);
+    }
+
+    /** Reads and checks a file for a process that may open so many files. */
+    public static RelaySettings read(Path file, long maxOpenFiles) {
         ConfigFile config = ConfigFile.read(file, KEYS);
-        int webSockets = config.whole("web-sockets", 1, MAX_WEB_SOCKETS, DEFAULT_WEB_SOCKETS);
+        long room = maxOpenFiles - OTHER_OPEN_FILES;
+        int webSockets = config.whole("web-sockets", 1, MAX_WEB_SOCKETS, Math.clamp(room, 1, DEFAULT_WEB_SOCKETS));
+        if (webSockets > room) {
+            throw config.wrong("web-sockets", "needs " + (webSockets + OTHER_OPEN_FILES) + " open files (ulimit -Hn)");
+        }
         RelaySettings settings = new RelaySettings(
                 config,
                 config.origins(FOLLOW),

@@ -8,6 +8,7 @@ import io.helidon.webserver.ConnectionContext;
 import io.helidon.webserver.ListenerContext;
 import io.helidon.webserver.Router;
 import io.helidon.webserver.ServerConnectionException;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -83,14 +84,17 @@ public final class AcceptedSocket implements ConnectionContext, AutoCloseable {
         return isDetached;
     }
 
-    /** Null at the end. */
+    /** Throws at the end, since the web server would otherwise log each half-sent request as an error of its own. */
     private byte[] nextBytes() {
         try {
             int bytes = 0;
             while (bytes == 0) {
                 bytes = input == null ? -1 : link.read(input.clear());
             }
-            return bytes < 0 ? null : Arrays.copyOf(input.array(), bytes);
+            if (bytes < 0) {
+                throw new EOFException();
+            }
+            return Arrays.copyOf(input.array(), bytes);
         } catch (IOException e) {
             throw new ServerConnectionException("cannot read from the socket", e);
         }

@@ -1,7 +1,6 @@
 package org.calx.gateway.internal.port;
 
 import io.helidon.common.SerializationConfig;
-import io.helidon.common.buffers.DataReader;
 import io.helidon.common.concurrency.limits.FixedLimit;
 import io.helidon.common.concurrency.limits.Limit;
 import io.helidon.common.context.Context;
@@ -51,10 +50,13 @@ public final class WebPort implements GatewayPort {
     private static final long HANDSHAKE_NS = TimeUnit.SECONDS.toNanos(30);
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final String HTTP_1 = "http/1.1";
+    private static final ScopedValue<Socket> CURRENT_SOCKET = ScopedValue.newInstance();
 
     private final InetSocketAddress address;
     private final Door door;
     private final Router router;
+    private final WaitingSockets waiting;
+    private final boolean waitsAfterHandshake;
     private final Limit unlimited = FixedLimit.create();
     private final Set<Client> clients = ConcurrentHashMap.newKeySet();
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -81,11 +83,27 @@ public final class WebPort implements GatewayPort {
             ExecutorService executor)
             implements ListenerContext {}
 
-    /** A port that does not listen yet. */
-    public WebPort(String host, int port, Door door, Router router) {
+    /**
+     * A port that does not listen yet.
+     *
+     * @param maxWaiting how many {@link WaitingSockets} it keeps
+     * @param waitsAfterHandshake whether a connection waits until {@link #setBusy}, and not only until TLS is agreed
+     */
+    public WebPort(String host, int port, Door door, Router router, int maxWaiting, boolean waitsAfterHandshake) {
         address = new InetSocketAddress(host, Math.max(0, port));
         this.door = door;
         this.router = router;
+        this.waitsAfterHandshake = waitsAfterHandshake;
+        waiting = new WaitingSockets(maxWaiting);
+    }
+
+    /** Sets whether the calling thread's connection counts against another limit, and so is never closed to make room. */
+    public void setBusy(boolean isBusy) {
+        if (isBusy) {
+            waiting.remove(CURRENT_SOCKET.get());
+        } else if (!CURRENT_SOCKET.get().isClosed()) {
+            waiting.add(CURRENT_SOCKET.get());
+        }
     }
 
     @Override
@@ -121,9 +139,11 @@ public final class WebPort implements GatewayPort {
 
     private void accept() {
         try {
-            Client client = new Client(server.socket().accept().getChannel());
+            Socket socket = server.socket().accept();
+            Client client = new Client(socket.getChannel());
             clients.add(client);
-            threads.execute(client);
+            waiting.add(socket);
+            threads.execute(() -> ScopedValue.where(CURRENT_SOCKET, socket).run(client));
         } catch (SocketTimeoutException _) {
             LOG.log(System.Logger.Level.TRACE, "no new connection");
         } catch (IOException e) {
@@ -207,19 +227,17 @@ public final class WebPort implements GatewayPort {
             boolean isDetached = false;
             try (AcceptedSocket socket = new AcceptedSocket(channel, engine(), listener, router)) {
                 socket.handshake();
+                setBusy(!waitsAfterHandshake);
                 connection = door.connection(socket);
                 connection.handle(unlimited);
                 isDetached = socket.isDetached();
-            } catch (IOException
-                    | UncheckedIOException
-                    | InterruptedException
-                    | CloseConnectionException
-                    | DataReader.InsufficientDataAvailableException e) {
+            } catch (IOException | UncheckedIOException | InterruptedException | CloseConnectionException e) {
                 LOG.log(System.Logger.Level.TRACE, "a connection ended", e);
             } catch (RuntimeException e) {
                 LOG.log(System.Logger.Level.WARNING, "a connection failed", e);
             } finally {
                 clients.remove(this);
+                waiting.remove(channel.socket());
                 if (!isDetached) {
                     CloseHelper.quietClose(channel);
                 }

@@ -6,6 +6,7 @@ import io.helidon.common.concurrency.limits.Limit;
 import io.helidon.common.task.InterruptableTask;
 import io.helidon.webserver.CloseConnectionException;
 import io.helidon.webserver.spi.ServerConnection;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -117,11 +118,11 @@ public final class RelayConnection implements ServerConnection, InterruptableTas
                 relay.getOutputStream().write(client.dataReader().readBuffer().readBytes());
                 noteTraffic();
             }
-        } catch (DataReader.InsufficientDataAvailableException | IOException _) {
+        } catch (IOException _) {
             // The relay's answer may still be on its way.
             CloseHelper.quietClose(relay::shutdownOutput);
-        } catch (CloseConnectionException _) {
-            CloseHelper.quietClose(relay);
+        } catch (CloseConnectionException e) {
+            CloseHelper.quietClose(e.getCause() instanceof EOFException ? relay::shutdownOutput : relay);
         }
     }
 
