@@ -34,11 +34,14 @@ final class ConfigEdit implements AutoCloseable {
     ConfigEdit(VenueFolder folder, Map<String, String> values) throws IOException {
         file = folder.config().toRealPath();
         before = Files.readAllBytes(file);
-        ConfigDocument document = ConfigDocumentFactory.parseString(TextFile.read(file));
+        // The library loses the closing parenthesis of include required("a"), so it gets include "required('a')".
+        String masked = TextFile.read(file)
+                .replaceAll("(?m)^( *include\\s+)([a-z( ]+\\( *)\"(.*?)\"([ )]*\\))", "$1\"$2'$3'$4\"");
+        ConfigDocument document = ConfigDocumentFactory.parseString(masked);
         for (Map.Entry<String, String> value : values.entrySet()) {
             document = edited(document, value.getKey(), value.getValue());
         }
-        String text = document.render();
+        String text = document.render().replaceAll("(?m)^( *include\\s+)\"([a-z( ]+)'(.*?)'([ )]+)\"", "$1$2\"$3\"$4");
         for (String key : values.keySet()) {
             // The library writes a new key in another style than the file's.
             text = text.replaceFirst("(?m)^ ?(" + Pattern.quote(key) + ") : ", "$1 = ");
