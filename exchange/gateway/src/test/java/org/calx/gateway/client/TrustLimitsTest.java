@@ -62,10 +62,10 @@ class TrustLimitsTest {
                         Files.writeString(folder.resolve("relay.conf"), settings.formatted(venue.url()))))) {
             Poll.until("the relay is ready", relay::isReady);
             try (TestClient relayed = new TestClient("http://127.0.0.1:" + relay.port())) {
-                try (TestClient _ = new TestClient(venue).signIn(KEY, SECRET)) {
-                    assertThat(relayed.error("public/auth", READER_LOGIN).toString())
-                            .contains("limits.paying.connections = 1");
-                }
+                TestClient direct = new TestClient(venue).signIn(KEY, SECRET);
+                assertThat(relayed.error("public/auth", READER_LOGIN).toString())
+                        .contains("limits.paying.connections = 1");
+                direct.close();
                 Poll.until("the direct one is closed", () -> venue.gateway.openConnections() == 0);
                 relayed.signIn(READER_KEY, READER_SECRET);
             }
