@@ -202,13 +202,7 @@ public final class ChaosRun {
                 driver.endpoint(
                         List.of(cluster.addresses().get(id)), cluster.network().clientHost()),
                 0)) {
-            LocalCluster.await(
-                    QUIET_PATIENCE,
-                    () -> {
-                        readOn(feed, record);
-                        return record.lastSequence() >= lastSequence;
-                    },
-                    record::lastSequence);
+            new BoundedReader(lastSequence, record).read(member.process().name(), feed, QUIET_PATIENCE, checker);
         }
         return record;
     }

@@ -11,7 +11,6 @@ import org.calx.api.event.EventReader;
 import org.calx.cluster.ClientDriver;
 import org.calx.cluster.IdleMode;
 import org.calx.lab.LabException;
-import org.calx.lab.local.LocalCluster;
 import org.calx.service.ServiceProvider;
 import org.calx.service.money.Payments;
 import org.calx.service.store.Store;
@@ -103,26 +102,14 @@ final class HostJudge {
 
     /** The venue goes on, so each node is read to the end of the same command. */
     private void read(int node, long lastEvent, StreamRecord record, EventReader also) {
-        boolean[] isDone = {false};
         EventReader reader = (sequence, timestampNs, lastOfCommand, event) -> {
-            if (!isDone[0]) {
-                record.onEvent(sequence, timestampNs, lastOfCommand, event);
-                also.onEvent(sequence, timestampNs, lastOfCommand, event);
-                isDone[0] = lastOfCommand && sequence >= lastEvent;
-            }
+            record.onEvent(sequence, timestampNs, lastOfCommand, event);
+            also.onEvent(sequence, timestampNs, lastOfCommand, event);
         };
         try (ClientDriver driver = ClientDriver.start(IdleMode.SPARING);
                 EventFeed feed = AeronExchangeClient.feed(
                         driver.endpoint(List.of(deployment.nodes().get(node)), deployment.clientHost()), 0)) {
-            if (!LocalCluster.await(
-                    TIMEOUT,
-                    () -> {
-                        ChaosRun.readOn(feed, reader);
-                        return isDone[0];
-                    },
-                    record::lastSequence)) {
-                checker.find("node-" + node + " has only " + record.lastSequence() + " of " + lastEvent + " events");
-            }
+            new BoundedReader(lastEvent, reader).read("node-" + node, feed, TIMEOUT, checker);
         }
     }
 }

@@ -121,6 +121,24 @@ class HistoryCheckerTest {
     }
 
     @Test
+    void eventsAfterTheAgreedEndAreNoDifferenceButMissingOnesAre() {
+        checker.compare(Map.of("member-0", firstTwoOf(2), "member-1", firstTwoOf(3)));
+        assertThat(checker.findings()).isEmpty();
+
+        checker.compare(Map.of("member-0", firstTwoOf(2), "member-1", firstTwoOf(1)));
+        assertThat(checker.findings()).singleElement().asString().contains("another event 2");
+    }
+
+    private static StreamRecord firstTwoOf(int events) {
+        StreamRecord record = new StreamRecord();
+        BoundedReader reader = new BoundedReader(2, record);
+        for (int event = 1; event <= events; event++) {
+            reader.onEvent(event, 9, true, new ExchangeEvent.AccountOpened(event, "trader"));
+        }
+        return record;
+    }
+
+    @Test
     void findsAGatewayThatTellsAnotherPosition() {
         checker.checkPositions(ACCOUNT, Map.of(), log);
         assertThat(checker.findings()).isEmpty();
