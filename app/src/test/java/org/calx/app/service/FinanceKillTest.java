@@ -32,6 +32,8 @@ import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.method.Wire;
 import org.calx.service.store.Store;
+import org.calx.service.supervisor.AdminClient;
+import org.calx.support.internal.due.DueRoute;
 import org.calx.testkit.process.Running;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,7 +117,8 @@ class FinanceKillTest {
         IntStream.range(LENDER, FIRST_BORROWER + MAX_KILLS).forEach(this::open);
         Files.writeString(folder.resolve("finance.token"), TOKEN);
         config = venue.config(
-                "api = \"127.0.0.1:" + venue.sparePort + "\", token-file = finance.token, grid-sender = " + GRID);
+                "api = \"127.0.0.1:%d\", ops = \"127.0.0.1:%d\", token-file = finance.token, grid-sender = %d"
+                        .formatted(venue.sparePort, venue.adminPort, GRID));
     }
 
     private void open(int account) {
@@ -243,12 +246,21 @@ class FinanceKillTest {
         }
     }
 
-    /** Stops the service once nothing is in flight. Its clock moves no further, so nothing new falls due. */
+    /** A pool pays one month in each round, and by itself the service runs only one round a minute. */
+    private void runRound() {
+        String path = DueRoute.path(0, "round" + requests++);
+        venue.await("a round", () -> AdminClient.postForJson("127.0.0.1:" + venue.adminPort, path)
+                .filter(answer -> !answer.has(DueRoute.WAITS_FOR))
+                .isPresent());
+    }
+
+    /** Checks the books once all that is due has been paid. */
     private void audit() {
         call(LENDER, "get_account", json("{}"));
         try (Store store = Store.sqlite(folder.resolve("finance.db"))) {
             List<FinanceAudit> audits = new ArrayList<>();
             venue.await("the last payment", () -> {
+                runRound();
                 audits.add(store.read(ProcessVenue.TIMEOUT, FinanceAudit::new));
                 return audits.getLast().isAtRest(now);
             });

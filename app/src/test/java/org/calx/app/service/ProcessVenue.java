@@ -60,9 +60,11 @@ final class ProcessVenue implements AutoCloseable {
     final List<ExchangeEvent> events = new ArrayList<>();
     /** A port that stays free for a service. */
     final int sparePort;
+    /** Another free port, for a service's admin endpoint. */
+    final int adminPort;
 
     private final Path folder;
-    private final int port = Ports.block(NODE_PORTS + 1);
+    private final int port = Ports.block(NODE_PORTS + 2);
     private final ClusterNode node;
     private final List<Running> processes = new ArrayList<>();
 
@@ -70,6 +72,7 @@ final class ProcessVenue implements AutoCloseable {
     ProcessVenue(Path folder) throws IOException {
         this.folder = folder;
         sparePort = port + NODE_PORTS;
+        adminPort = sparePort + 1;
         node = ClusterNode.start(ClusterNodeConfig.single(folder.resolve("node"))
                 .withMembers(0, List.of(new MemberAddress("127.0.0.1", port)))
                 .withIdle(IdleMode.SPARING));
