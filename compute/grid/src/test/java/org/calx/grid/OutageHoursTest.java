@@ -179,6 +179,19 @@ class OutageHoursTest extends ContractTestBase {
         assertThat(venuesDebt()).isEqualByComparingTo(spotPrice.multiply(BigDecimal.valueOf(8)));
     }
 
+    /** The buyer has the whole node in the first hour, and the venue pays for the second. */
+    @Test
+    void aRepeatedReportKeepsTheBuyersHourBesideTheVenues() {
+        stopFor(3 * HOUR);
+
+        report(standardId);
+        reportSpot();
+        report(standardId);
+
+        assertThat(market.lease(BOB, standardId).usedS()).isEqualTo(8 * HOUR);
+        assertThat(venuesDebt()).isEqualByComparingTo(spotPrice.multiply(BigDecimal.valueOf(8)));
+    }
+
     @Test
     void withoutAnOutageNobodyPays() {
         market.pass(60);

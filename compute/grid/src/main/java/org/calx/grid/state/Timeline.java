@@ -41,6 +41,15 @@ public final class Timeline {
         }
     }
 
+    /** Adds another timeline's value to each second of an interval. */
+    public void add(long fromS, long toS, Timeline other) {
+        for (long startS = fromS; startS < toS; ) {
+            long endS = other.nextStep(startS, toS);
+            add(startS, endS, other.at(startS));
+            startS = endS;
+        }
+    }
+
     /** Unit-seconds in an interval. */
     public long sum(long fromS, long toS) {
         long sum = 0;

@@ -40,10 +40,6 @@ record LentUnits(Lease lease, Placement workload, long fromS, long toS, int paid
         return parts;
     }
 
-    long paidUnitS() {
-        return paidUnits * (toS - fromS);
-    }
-
     private static int drawnUnits(Placement workload, Lease lender, long atS) {
         return workload.draws.stream()
                 .filter(draw -> draw.leaseId() == lender.id)

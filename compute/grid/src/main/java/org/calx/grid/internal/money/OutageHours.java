@@ -128,17 +128,22 @@ public record OutageHours(Grid grid, GridJournal journal) {
         }
         int reportedUnits = Math.min(interval.units(), cut.units);
         List<LentUnits> lent = LentUnits.of(grid.leases.open(), lease, cut, fromS, toS);
-        long unbilledUnitS = reportedUnits * (toS - fromS)
-                - cut.drawnUnitS(fromS, toS)
-                - cut.compensatedUnits.sum(fromS, toS)
-                - lent.stream().mapToLong(LentUnits::paidUnitS).sum()
-                - billedUnitS(place, cut.nodeId, fromS, toS);
-        // Many leases can have left the same GPUs before an outage, and only one of them ran on.
         Node node = grid.nodes.require(cut.nodeId);
-        long freeUnitS = node.spec.units() * (toS - fromS)
-                - node.compensatedUnits.sum(fromS, toS)
-                - billedUnitS(grid.leases.open(), cut.nodeId, fromS, toS);
-        long unitS = Math.min(unbilledUnitS, freeUnitS);
+        Timeline payable = new Timeline();
+        payable.set(fromS, toS, Math.min(reportedUnits, node.spec.units()));
+
+        Timeline paidOfLease = billedUnits(place, cut.nodeId, fromS, toS);
+        paidOfLease.add(fromS, toS, cut.compensatedUnits);
+        cut.draws.forEach(draw -> paidOfLease.add(draw.fromS(), draw.toS(), draw.units()));
+        lent.forEach(part -> paidOfLease.add(part.fromS(), part.toS(), part.paidUnits()));
+        capAtUnpaid(payable, paidOfLease, reportedUnits, fromS, toS);
+
+        // Many leases can have left the same GPUs before an outage, and only one of them ran on.
+        Timeline paidOfNode = billedUnits(grid.leases.open(), cut.nodeId, fromS, toS);
+        paidOfNode.add(fromS, toS, node.compensatedUnits);
+        capAtUnpaid(payable, paidOfNode, node.spec.units(), fromS, toS);
+
+        long unitS = payable.sum(fromS, toS);
         if (unitS <= 0) {
             return false;
         }
@@ -149,7 +154,7 @@ public record OutageHours(Grid grid, GridJournal journal) {
             grid.changed(part.lease());
             part.workload().compensatedUnits.add(part.fromS(), part.toS(), Math.min(reportedUnits, part.unpaidUnits()));
         }
-        grid.changed(node).compensatedUnits.add(fromS, toS, (int) Math.ceilDiv(unitS, toS - fromS));
+        grid.changed(node).compensatedUnits.add(fromS, toS, payable);
         owe(lease, cut, fromS, toS, unitS);
         return true;
     }
@@ -169,26 +174,28 @@ public record OutageHours(Grid grid, GridJournal journal) {
                 .post();
     }
 
-    private static long billedUnitS(Collection<Lease> leases, long nodeId, long fromS, long toS) {
-        return leases.stream()
+    private static Timeline billedUnits(Collection<Lease> leases, long nodeId, long fromS, long toS) {
+        Timeline billed = new Timeline();
+        leases.stream()
                 .filter(lease -> lease.origin != Lease.Origin.DISK)
                 .flatMap(lease -> lease.placements.stream())
                 .filter(placement -> placement.nodeId == nodeId)
-                .mapToLong(placement -> placement.usage.sum(fromS, toS))
-                .sum();
+                .forEach(placement -> billed.add(fromS, toS, placement.usage));
+        return billed;
     }
 
     /** Takes the units for which the venue pays out of a placement's reported interval, so that no buyer pays for them too. */
     public static void dropCompensated(Placement placement, long fromS, long toS) {
-        drop(placement, placement.node.compensatedUnits, placement.node.spec.units(), fromS, toS);
-        drop(placement, placement.compensatedUnits, placement.boughtUnits(fromS), fromS, toS);
+        capAtUnpaid(placement.usage, placement.node.compensatedUnits, placement.node.spec.units(), fromS, toS);
+        capAtUnpaid(placement.usage, placement.compensatedUnits, placement.boughtUnits(fromS), fromS, toS);
     }
 
-    private static void drop(Placement placement, Timeline compensated, int maxUnits, long fromS, long toS) {
-        TreeMap<Long, Integer> steps = compensated.steps;
+    /** Caps a claim, in each second of an interval in which units are paid already, at the rest of {@code maxUnits}. */
+    private static void capAtUnpaid(Timeline claim, Timeline paid, int maxUnits, long fromS, long toS) {
+        TreeMap<Long, Integer> steps = paid.steps;
         steps.forEach((startS, units) -> {
             if (units > 0) {
-                placement.usage.lower(
+                claim.lower(
                         Math.max(fromS, startS), Math.min(toS, steps.higherKey(startS)), Math.max(0, maxUnits - units));
             }
         });
