@@ -33,7 +33,7 @@ export function useCandles(instrument: Instrument, choice: WidthChoice) {
     void load();
     const timer = setInterval(() => void load(), RELOAD_EVERY_MS);
     const stop = exchange.trades.store.subscribe(({ trades, instrument: name }, before) => {
-      if (name !== instrument.name || before.instrument !== name || before.trades.length === 0) return;
+      if (name !== instrument.name || before.instrument !== name || !before.answered) return;
       const known = new Set(before.trades.map(({ id }) => id));
       const fresh = trades.filter(({ id }) => !known.has(id));
       if (fresh.length > 0) setShown((seen) => seen && withTrades(seen, fresh, instrument));

@@ -32,11 +32,12 @@ export function createTradesService(rpc: RpcClient, hub: ChannelHub) {
   let stop = () => {};
   let arrived: Trade[] = [];
 
-  const commit = oncePerFrame(() => {
+  const flush = () => {
     const trades = mergeTrades(store.getState().trades, arrived);
     arrived = [];
     store.setState({ trades });
-  });
+  };
+  const commit = oncePerFrame(flush);
 
   const receive = (instrument: Instrument, raw: Wire[]) => {
     if (instrument !== followed) return;
@@ -50,7 +51,10 @@ export function createTradesService(rpc: RpcClient, hub: ChannelHub) {
     const query = { instrument_name: instrument.name, count: KEPT };
     const answer = await rpc.call('public/get_last_trades_by_instrument', query).catch(() => null);
     receive(instrument, rows(answer, 'trades'));
-    if (answer !== null && instrument === followed) store.setState({ answered: true });
+    if (answer === null || instrument !== followed) return;
+    // The chart counts every trade that appears after `answered` as new.
+    flush();
+    store.setState({ answered: true });
   };
 
   const clear = () => {
