@@ -22,6 +22,7 @@ import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
@@ -31,7 +32,6 @@ final class HouseCustomers {
     private static final String EXECUTE = "private/execute_block_trade";
     private static final String COMPARE = "private/risk.compare_hedges";
     private static final String PREPARE = "private/risk.prepare_capped_hedge";
-    private static final int HOUSE_ACCOUNT = 1000;
     private static final int MAX_HEDGERS = 4;
     private static final int MAX_LOTS = 64;
     private static final int YEAR_MONTHS = 12;
@@ -153,7 +153,7 @@ final class HouseCustomers {
 
     private Client house(World world) {
         if (house == null || world.incidents().erased(Incident.VENUE, houseKeyTime)) {
-            house = world.venue().newKey(HOUSE_ACCOUNT, "read");
+            house = world.venue().newKey(Setup.MAKER_ACCOUNT, "read");
             houseKeyTime = world.now();
         }
         return house;

@@ -73,6 +73,7 @@ public final class MarketArea implements Area {
                 new SingleExecutions(world),
                 new TradeArithmetic(world, board),
                 new FinanceAudit(world),
+                new HouseMakerDesk(world, board),
                 new DefaultDesk(world, board));
     }
 

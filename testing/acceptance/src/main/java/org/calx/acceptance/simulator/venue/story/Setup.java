@@ -23,6 +23,12 @@ import org.calx.acceptance.simulator.venue.SimulatedVenue;
 
 /** The venue and the cast that a seed draws. Areas add to it before the venue is created. */
 public final class Setup {
+    /** The account of the house maker. */
+    public static final int MAKER_ACCOUNT = 1000;
+
+    /** The first deposit of the house maker, in the currency of the venue. */
+    public static final int MAKER_CAPITAL = 1_000_000;
+
     /** The quiet days after the last step. */
     public static final int SETTLING_DAYS = 3;
 
@@ -31,7 +37,6 @@ public final class Setup {
 
     private static final LocalTime END_OF_DAY = LocalTime.of(23, 0);
     private static final int START_RANGE_DAYS = 140;
-    private static final int MAKER_CAPITAL = 1_000_000;
     private static final int MIN_CUSTOMERS = 4;
     private static final int MAX_CUSTOMERS = 7;
 

@@ -1,0 +1,39 @@
+package org.calx.acceptance.simulator.venue.market;
+
+import org.calx.acceptance.simulator.venue.story.Check;
+import org.calx.acceptance.simulator.venue.story.Setup;
+import org.calx.acceptance.simulator.venue.story.World;
+
+/**
+ * The operator who restarts a house maker that prices beyond the stress have stopped at its loss limit. The steps are the manual's, and
+ * {@code calx status} must pass after them.
+ */
+record HouseMakerDesk(World world, Board board) implements Check {
+    @Override
+    public void daily() {
+        if (!world.isLastEvening() || !world.setup().hasMaker() || board.isWithinStress() || !hasStoppedItself()) {
+            return;
+        }
+        world.operate(
+                        "deposit",
+                        "--account",
+                        Setup.MAKER_ACCOUNT,
+                        "--amount",
+                        Setup.MAKER_CAPITAL,
+                        "--currency",
+                        world.setup().currency(),
+                        "--reference",
+                        "CAPITAL")
+                .orThrow();
+        world.operate("kill-switch", "--account", Setup.MAKER_ACCOUNT, "--lift").orThrow();
+        world.venue().settle();
+    }
+
+    private boolean hasStoppedItself() {
+        return world.venue()
+                .newKey(Setup.MAKER_ACCOUNT, "read")
+                .call("private/calx.get_kill_switch", "")
+                .get("by_account")
+                .asBoolean();
+    }
+}
