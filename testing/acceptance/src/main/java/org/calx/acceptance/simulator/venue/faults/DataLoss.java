@@ -91,6 +91,7 @@ final class DataLoss {
                         .forEach(world.entries()::onStoreBack);
                 world.guard("repair", () -> repair.accept(incident));
                 world.incidents().end(incident);
+                world.bank().book();
             });
         });
     }
