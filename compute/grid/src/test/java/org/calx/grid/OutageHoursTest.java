@@ -101,7 +101,7 @@ class OutageHoursTest extends ContractTestBase {
     @ValueSource(booleans = {true, false})
     void aGpuThatAJobDrewFromAReleasedLeaseIsPaidOnlyOnce(boolean isLenderReportedFirst) {
         long lenderId = rentLender(1);
-        JobView job = runJobAndRelease(lenderId, 1);
+        JobView job = runJobAndRelease(lenderId, 1, 60);
         market.call(ALICE, "cancel_job", new JobId(job.jobId()), JobView.class);
         List<Usage.Interval> intervals = List.of(fromNow(lenderId, 1, HOUR / 2), fromNow(job.leaseId(), 1, HOUR / 2));
         stopFor(HOUR);
@@ -113,10 +113,10 @@ class OutageHoursTest extends ContractTestBase {
 
     /** The released lease runs on for an hour at 2.50, and the job for half of that. */
     @ParameterizedTest
-    @CsvSource({"1, 1, 1.25", "3, 1, 6.25", "1, 3, 1.25"})
-    void theVenuePaysNoLentGpuThatAJobGoesOnToBuy(int lenderGpus, int jobGpus, String debt) {
+    @CsvSource({"1, 1, 60, 1.25", "3, 1, 60, 6.25", "1, 3, 60, 1.25", "3, 1, 0, 6.25"})
+    void theVenuePaysNoLentGpuThatAJobGoesOnToBuy(int lenderGpus, int jobGpus, long lentS, String debt) {
         long lenderId = rentLender(lenderGpus);
-        long workloadId = runJobAndRelease(lenderId, jobGpus).leaseId();
+        long workloadId = runJobAndRelease(lenderId, jobGpus, lentS).leaseId();
         long usedS = market.lease(ALICE, workloadId).usedS();
         List<Usage.Interval> intervals =
                 List.of(fromNow(lenderId, lenderGpus, HOUR), fromNow(workloadId, jobGpus, HOUR / 2));
@@ -132,7 +132,7 @@ class OutageHoursTest extends ContractTestBase {
     @Test
     void aJobThatIsReportedLaterPaysOnlyForTheGpusThatWereNotLent() {
         long lenderId = rentLender(1);
-        long workloadId = runJobAndRelease(lenderId, 3).leaseId();
+        long workloadId = runJobAndRelease(lenderId, 3, 60).leaseId();
         long usedS = market.lease(ALICE, workloadId).usedS();
         Usage.Interval ofLender = fromNow(lenderId, 1, HOUR);
         Usage.Interval ofJob = fromNow(workloadId, 3, HOUR);
@@ -205,14 +205,14 @@ class OutageHoursTest extends ContractTestBase {
         return market.rent(ALICE, Market.h100(gpus, 5, Tier.STANDARD)).leaseId();
     }
 
-    private JobView runJobAndRelease(long lenderId, int jobGpus) {
+    private JobView runJobAndRelease(long lenderId, int jobGpus, long lentS) {
         Task task = RelayTestBase.task("resources: {model: H100, gpus: " + jobGpus + ", hours: 3}\ncommand: train\n");
         JobView job = market.call(
                 ALICE,
                 "run_job",
                 new RunTask("job", task, Optional.empty(), Optional.empty(), Optional.empty()),
                 JobView.class);
-        market.pass(60);
+        market.pass(lentS);
         market.act(ALICE, "release", new LeaseId(lenderId));
         market.work();
         return job;

@@ -2,6 +2,7 @@ package org.calx.grid.state;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import java.util.List;
+import java.util.TreeMap;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.state.Draw;
 
@@ -28,6 +29,9 @@ public final class Placement {
 
     /** The end that its agent knew when it was cut short without notice; 0 if it was not. */
     public long plannedToS;
+
+    /** All draws of the workloads that drew on it when it was cut short, by the id of each workload's lease. */
+    public TreeMap<Long, List<Draw>> plannedDraws = new TreeMap<>();
 
     /** The venue owes the hours after such a cut up to here, so that a repeated report adds none. */
     public long compensatedS;
@@ -73,12 +77,22 @@ public final class Placement {
     /** Gives the node back from this time on, which may be in the future. */
     public void cut(long atS, long nowS) {
         if (atS == nowS && covers(nowS)) {
-            plannedToS = toS;
+            keepPlan();
         }
         toS = Math.clamp(atS, fromS, toS);
         usage.set(toS, Long.MAX_VALUE, 0);
         if (node != null && toS <= Math.max(fromS, nowS)) {
             node.bookings.remove(this);
+        }
+    }
+
+    /** An agent that does not hear of a cut goes on by the plan that it has. */
+    private void keepPlan() {
+        plannedToS = toS;
+        if (node != null) {
+            node.bookings.stream()
+                    .filter(workload -> workload.draws.stream().anyMatch(draw -> draw.leaseId() == lease.id))
+                    .forEach(workload -> plannedDraws.put(workload.lease.id, List.copyOf(workload.draws)));
         }
     }
 

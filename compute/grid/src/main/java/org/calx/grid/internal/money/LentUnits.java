@@ -18,22 +18,25 @@ record LentUnits(Lease lease, Placement workload, long fromS, long toS, int paid
     /** Returns what a cut placement had lent, for each workload and each part of an interval after the cut. */
     static List<LentUnits> of(Collection<Lease> leases, Lease lender, Placement cut, long fromS, long toS) {
         List<LentUnits> parts = new ArrayList<>();
-        long lastS = cut.toS - 1;
+
         for (Lease lease : leases) {
             for (Placement workload : lease.placements) {
-                int lentUnits = workload.nodeId == cut.nodeId ? drawnUnits(workload, lender, lastS) : 0;
-                for (long atS = fromS; lentUnits > 0 && atS < toS; atS = parts.getLast().toS) {
+                if (workload.nodeId != cut.nodeId
+                        || workload.toS < cut.toS
+                        || !cut.plannedDraws.containsKey(lease.id)) {
+                    continue;
+                }
+                Placement planned = new Placement();
+                planned.units = workload.units;
+                planned.draws = cut.plannedDraws.get(lease.id);
+                for (long atS = fromS; atS < toS; atS = parts.getLast().toS) {
                     // Units that it now draws from another lease are metered there, and not on the workload.
-                    int addedUnits = workload.boughtUnits(atS) - workload.boughtUnits(lastS);
-                    int units = Math.max(0, Math.min(addedUnits, lentUnits - drawnUnits(workload, lender, atS)));
+                    int addedUnits = workload.boughtUnits(atS) - planned.boughtUnits(atS);
+                    int lostUnits = drawnUnits(planned, lender, atS) - drawnUnits(workload, lender, atS);
+                    int units = Math.max(0, Math.min(addedUnits, lostUnits));
+                    long changeS = Math.min(planned.drawEdgeAfterS(atS), changeAfterS(lease, workload, atS));
                     int unpaid = Math.clamp(unpaidUnits(lease, workload, atS), 0, units);
-                    parts.add(new LentUnits(
-                            lease,
-                            workload,
-                            atS,
-                            Math.min(toS, changeAfterS(lease, workload, atS)),
-                            units - unpaid,
-                            unpaid));
+                    parts.add(new LentUnits(lease, workload, atS, Math.min(toS, changeS), units - unpaid, unpaid));
                 }
             }
         }
