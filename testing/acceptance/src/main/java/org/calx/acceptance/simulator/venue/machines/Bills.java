@@ -59,7 +59,8 @@ record Bills(Scene scene) implements Check {
         }
         BigDecimal total = Money.ofMicros(deal.paidMicros(GridEntryType.USAGE)
                 + deal.paidMicros(GridEntryType.RELEASE_FEE)
-                + scene.store.heldMicros(lease, "rent"));
+                + scene.store.heldMicros(lease, "rent")
+                - deal.refundedMicros());
         if (deal.maxTotal != null && Money.exceeds(total, deal.maxTotal)) {
             scene.violate(
                     Promise.QUOTE_IS_KEPT,

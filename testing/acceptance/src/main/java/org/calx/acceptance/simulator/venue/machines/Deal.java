@@ -83,6 +83,13 @@ final class Deal {
                 store.entries(type, stored()), leg -> "rent".equals(leg.from().name()));
     }
 
+    /** What lowered usage reports have given back to its buyer. */
+    long refundedMicros() {
+        return GridStore.sumMicros(
+                store.entries(GridEntryType.CORRECTION, stored()),
+                leg -> leg.to().accountId() == stored().accountId);
+    }
+
     /** Records the quote at which it was bought. The total may be null. */
     void quoted(BigDecimal price, BigDecimal total) {
         maxPrice = price;
