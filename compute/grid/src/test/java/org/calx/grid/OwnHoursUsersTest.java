@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.UUID;
 import org.calx.grid.api.Billing.SetUserBudget;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobOrder;
@@ -73,6 +74,24 @@ class OwnHoursUsersTest extends OwnHoursTestBase {
     private void bond(int seller) {
         market.call(seller, "set_bond", Map.of("amount", 500), JsonNode.class);
         market.work();
+    }
+
+    @Test
+    void aJobThatCouldNotBuyAgainLeavesFreedHoursToTheJobThatWaitsForThem() {
+        long leaseId = rent(4, 0, 10).leaseId();
+        long first = run(2, "lease_id", leaseId);
+        passSeconds();
+        long borrower = run(4, "hours", 6);
+        passSeconds();
+        market.rent(Market.BOB, Market.h100(2, 10, Tier.STANDARD));
+        long next = run(2, "lease_id", leaseId);
+
+        call("cancel_job", "job_id", first);
+        market.skip(1);
+        passSeconds();
+
+        assertThat(host.plan.jobs()).extracting(JobOrder::jobId).containsExactlyInAnyOrder(borrower, next);
+        passUndisturbed(borrower, 2 * HOUR);
     }
 
     @Test

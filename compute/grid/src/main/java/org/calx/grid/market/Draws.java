@@ -101,8 +101,7 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
                             placement,
                             isFreed ? fromS : lease.committedToS,
                             goesOn(lease) ? Long.MAX_VALUE : lease.endS,
-                            booking -> hours.takenUnits(
-                                    booking, canGiveWay(placement, booking) && canBeCleared(booking, hours)))
+                            booking -> keptUnits(placement, booking, hours))
                     .forEach(draw -> draw.addTo(draws));
         }
         if (Set.copyOf(draws).equals(Set.copyOf(placement.draws))) {
@@ -129,6 +128,40 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
         placement.draws = Draw.after(placement.draws, fromS);
     }
 
+    /** The units of a booking that a workload must leave to the jobs and logins that name the booking's lease. */
+    private int keptUnits(Placement placement, Placement source, OwnHours hours) {
+        if (canGiveWay(placement, source) && canBeCleared(source, hours)) {
+            return hours.takenUnits(source, true);
+        }
+        int running = hours.takenUnits(source, false);
+        int undrawn = source.units
+                - source.node.bookings.stream()
+                        .mapToInt(workload -> drawnUnits(workload, source))
+                        .sum();
+        // The agent may be starting a job that fits. A workload that took its units would lose them again, with no
+        // others to buy.
+        boolean isJobStarting = placement.lease.use.unpaidS == 0
+                && minWaitingUnits(source).stream().anyMatch(units -> running + units <= undrawn);
+        return isJobStarting ? Math.min(hours.takenUnits(source, true), undrawn) : running;
+    }
+
+    /** The units that the smallest waiting job of a booking needs; empty if none waits. */
+    private static OptionalInt minWaitingUnits(Placement source) {
+        return source.lease.jobs.stream()
+                .filter(job -> job.state != JobState.RUNNING)
+                .mapToInt(job -> Math.min(OwnHours.unitsOf(job, source), source.units))
+                .min();
+    }
+
+    /** The units that a workload draws from a booking now, or at the booking's start if that is later. */
+    private int drawnUnits(Placement workload, Placement source) {
+        long atS = Math.max(grid.nowS(), source.fromS);
+        return workload.draws.stream()
+                .filter(draw -> draw.leaseId() == source.lease.id)
+                .mapToInt(draw -> draw.unitsAt(atS))
+                .sum();
+    }
+
     /** A workload leaves hours to a job or login that names their lease, unless that would stop it. */
     private boolean canGiveWay(Placement placement, Placement source) {
         long atS = Math.max(grid.nowS(), source.fromS);
@@ -153,21 +186,15 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
 
     /** Whether enough workloads can leave a booking for one of its waiting jobs. Otherwise those that left would pay in vain. */
     private boolean canBeCleared(Placement source, OwnHours hours) {
-        OptionalInt waiting = source.lease.jobs.stream()
-                .filter(job -> job.state != JobState.RUNNING)
-                .mapToInt(job -> OwnHours.unitsOf(job, source))
-                .min();
+        OptionalInt waiting = minWaitingUnits(source);
         if (waiting.isEmpty()) {
             return true;
         }
         long atS = Math.max(grid.nowS(), source.fromS);
-        int lacking = hours.takenUnits(source, false) + Math.min(waiting.getAsInt(), source.units) - source.units;
+        int lacking = hours.takenUnits(source, false) + waiting.getAsInt() - source.units;
         int movable = 0;
         for (Placement workload : source.node.bookings) {
-            int drawn = workload.draws.stream()
-                    .filter(draw -> draw.leaseId() == source.lease.id)
-                    .mapToInt(draw -> draw.unitsAt(atS))
-                    .sum();
+            int drawn = drawnUnits(workload, source);
             lacking += drawn;
             movable += drawn > 0 && canGiveWay(workload, source) ? drawn : 0;
         }
