@@ -7,9 +7,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.calx.acceptance.simulator.venue.LoggedEvent;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.provider.engine.Run;
 import org.calx.service.internal.journal.PostedEntry;
 import tools.jackson.databind.JsonNode;
@@ -22,14 +24,24 @@ final class DeadlineWatch implements Check {
     /** The accounts that supervision may have restricted, whose jobs then do not start. */
     private final Set<Integer> investigated = new HashSet<>();
 
-    private record Promised(Workload job, long dueS, BigDecimal maxTotal) {}
+    private record Promised(Workload job, long dueS, BigDecimal maxTotal, boolean wasBlocked) {}
 
     DeadlineWatch(Scene scene) {
         this.scene = scene;
     }
 
     void add(Workload job, long dueS, BigDecimal maxTotal) {
-        open.add(new Promised(job, dueS, maxTotal));
+        open.add(new Promised(job, dueS, maxTotal, isBlocked(job.owner().accountId())));
+    }
+
+    /** The exchange holds no rent of an account whose kill switch the venue has pulled. */
+    private boolean isBlocked(int accountId) {
+        for (LoggedEvent logged : scene.world.venue().events().reversed()) {
+            if (logged.event() instanceof ExchangeEvent.KillSwitchSet set && set.accountId() == accountId) {
+                return set.byVenue();
+            }
+        }
+        return false;
     }
 
     @Override
@@ -81,6 +93,7 @@ final class DeadlineWatch implements Check {
                 .anyMatch(params -> params.path("job_id").asLong(0) == job.jobId()
                         || params.path("lease_id").equals(view.get("lease_id")));
         return isOwnWish
+                || promised.wasBlocked
                 || investigated.contains(job.owner().accountId())
                 || !scene.history.wasCalm(job.submittedS(), promised.dueS)
                 || scene.clusters.truths().anyMatch(truth -> truth.wasDown(job.submittedS(), promised.dueS));

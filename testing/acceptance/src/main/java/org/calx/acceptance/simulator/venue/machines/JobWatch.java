@@ -3,6 +3,7 @@ package org.calx.acceptance.simulator.venue.machines;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.calx.acceptance.simulator.venue.rent.Hours;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Incident;
@@ -159,7 +160,10 @@ final class JobWatch implements Check {
             scene.files.onDone(job, status, last, state == JobState.SUCCEEDED);
         } else if (last != null && deal.view != null) {
             checkCutShort(job, state, view, last, deal);
-        } else if (state == JobState.FAILED && deal.view != null && !hasWaitedInVain(job, deal.stored())) {
+        } else if (state == JobState.FAILED
+                && deal.view != null
+                && !hasWaitedInVain(job, deal.stored())
+                && !hadBrokenGpus(job, deal)) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "job-cannot-start",
@@ -185,6 +189,14 @@ final class JobWatch implements Check {
                         && (job.volume() != null
                                 || stored.deadline != null
                                 || lease.endS >= lease.startS + job.limitS());
+    }
+
+    /** A job that cannot rent other machines fails while those of its lease are broken and not billed. */
+    private boolean hadBrokenGpus(Workload job, Deal deal) {
+        long endedS = scene.store.jobs.get(job.jobId()).endedS;
+        return deal.stored().renewal == null
+                && scene.wasDown(deal.view.provider(), endedS, endedS)
+                && Hours.usedUnitS(deal.stored(), endedS - LAG_S, endedS) == 0;
     }
 
     /** A lease that was rejected, or given up before its start, has no hours although its end lies ahead. */
