@@ -65,8 +65,9 @@ final class DefaultDesk implements Check {
             Treasurers.decide(world, false);
         }
         for (Customer customer : world.customers()) {
-            if (auctioned.remove(customer.accountId())) {
-                // Yesterday's auction has pulled it.
+            if (auctioned.contains(customer.accountId())
+                    && is(customer.api().read("private/calx.get_kill_switch", ""), "by_venue", true)) {
+                // An auction has pulled it, and a restore may have undone the lifting.
                 world.operate("kill-switch", "--account", customer.accountId(), "--lift");
             }
             estates.advance(customer, isLastDay);
