@@ -42,6 +42,8 @@ record CardCheck(
     private static final String REFUND = "private/grid.refund_card_credit";
     private static final String CLOSE = "private/identity.close_account";
 
+    private record Statement(List<JsonNode> lines, JsonNode credit) {}
+
     @Override
     public void onCall(Call call) {
         if (List.of(TOP_UP, REFUND, DECIDE, CLOSE).contains(call.method())
@@ -71,10 +73,12 @@ record CardCheck(
 
     @Override
     public void daily() {
+        payUnreturnedCredit();
+        Map<Customer, Statement> statements = readStatements();
         List<JsonNode> all = new ArrayList<>();
         for (Customer customer : world.customers()) {
-            List<JsonNode> lines = lines(customer);
-            JsonNode credit = customer.api().read("private/grid.get_card_credit", "");
+            List<JsonNode> lines = statements.get(customer).lines();
+            JsonNode credit = statements.get(customer).credit();
             differences.compare(
                     "card-credit", customer + "'s free credit", credit.get("credit"), sum(lines.stream(), "amount"));
             differences.compare(
@@ -109,6 +113,31 @@ record CardCheck(
                     booked("Equity:CardAccount:Cash", "Equity:CardAccount:Used").negate(),
                     ledger.cash(Cards.ACCOUNT_ID).subtract(used));
         }
+    }
+
+    /** The operator pays a closed account's credit from another account, if its card has rejected a refund. */
+    private void payUnreturnedCredit() {
+        world.staff()
+                .read("private/grid.get_card_cases", "")
+                .valueStream()
+                .filter(where("kind", "unreturned_credit"))
+                .forEach(each -> world.staff()
+                        .call("private/grid.write_off_card_debt", "'account_id': %s", each.get("account_id")));
+    }
+
+    /** Reads all customers' statements as of one entry. Leases go on renewing while they are read. */
+    private Map<Customer, Statement> readStatements() {
+        Map<Customer, Statement> statements = new HashMap<>();
+        int entryCount;
+        do {
+            entryCount = world.entries().of(JournalFeed.GRID).size();
+            for (Customer customer : world.customers()) {
+                statements.put(
+                        customer,
+                        new Statement(lines(customer), customer.api().read("private/grid.get_card_credit", "")));
+            }
+        } while (entryCount != world.entries().of(JournalFeed.GRID).size());
+        return statements;
     }
 
     /** What the journals have added to some of the card account's pockets. */
