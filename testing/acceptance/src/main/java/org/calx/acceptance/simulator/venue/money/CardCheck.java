@@ -42,8 +42,6 @@ record CardCheck(
     private static final String REFUND = "private/grid.refund_card_credit";
     private static final String CLOSE = "private/identity.close_account";
 
-    private record Statement(List<JsonNode> lines, JsonNode credit) {}
-
     @Override
     public void onCall(Call call) {
         if (List.of(TOP_UP, REFUND, DECIDE, CLOSE).contains(call.method())
@@ -74,11 +72,14 @@ record CardCheck(
     @Override
     public void daily() {
         payUnreturnedCredit();
-        Map<Customer, Statement> statements = readStatements();
+        if (hasUnansweredHold()) {
+            world.tally().skipped("card-credit");
+            return;
+        }
         List<JsonNode> all = new ArrayList<>();
         for (Customer customer : world.customers()) {
-            List<JsonNode> lines = statements.get(customer).lines();
-            JsonNode credit = statements.get(customer).credit();
+            List<JsonNode> lines = lines(customer);
+            JsonNode credit = customer.api().read("private/grid.get_card_credit", "");
             differences.compare(
                     "card-credit", customer + "'s free credit", credit.get("credit"), sum(lines.stream(), "amount"));
             differences.compare(
@@ -125,19 +126,10 @@ record CardCheck(
                         .call("private/grid.write_off_card_debt", "'account_id': %s", each.get("account_id")));
     }
 
-    /** Reads all customers' statements as of one entry. Leases go on renewing while they are read. */
-    private Map<Customer, Statement> readStatements() {
-        Map<Customer, Statement> statements = new HashMap<>();
-        int entryCount;
-        do {
-            entryCount = world.entries().of(JournalFeed.GRID).size();
-            for (Customer customer : world.customers()) {
-                statements.put(
-                        customer,
-                        new Statement(lines(customer), customer.api().read("private/grid.get_card_credit", "")));
-            }
-        } while (entryCount != world.entries().of(JournalFeed.GRID).size());
-        return statements;
+    /** A hold is on its customer's statement at once, but in the journal only once the exchange has answered it. */
+    private boolean hasUnansweredHold() {
+        String unanswered = "SELECT COUNT(*) FROM calx_payment WHERE state = 'SENT' AND step = 'HOLD' AND account = ?";
+        return world.venue().readStore(JournalFeed.GRID, sql -> sql.number(unanswered, Cards.ACCOUNT_ID)) > 0;
     }
 
     /** What the journals have added to some of the card account's pockets. */
