@@ -76,6 +76,7 @@ record CardCheck(
             world.tally().skipped("card-credit");
             return;
         }
+        world.tally().judged("card-credit");
         List<JsonNode> all = new ArrayList<>();
         for (Customer customer : world.customers()) {
             List<JsonNode> lines = lines(customer);
