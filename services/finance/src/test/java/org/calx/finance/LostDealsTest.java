@@ -15,10 +15,12 @@ import org.calx.consortium.Member;
 import org.calx.consortium.MemberKey;
 import org.calx.consortium.internal.node.InProcessLedger;
 import org.calx.finance.api.Investing.Holding;
+import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.LoanView;
 import org.calx.model.Currency;
 import org.calx.model.GapKind;
 import org.calx.model.MarketPhase;
+import org.calx.model.Side;
 import org.calx.service.internal.history.Losses;
 import org.calx.service.method.ApiException;
 import org.calx.service.store.Store;
@@ -68,6 +70,32 @@ class LostDealsTest extends VenueTestBase {
         decideAll("book");
 
         assertThat(venue.loan(id).undrawn()).isEqualByComparingTo("100000");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aForgottenDrawOnTheHedgeLineIsStillOwed(boolean hasDefaulted) throws IOException {
+        venue.enrol(1);
+        long id = venue.lend("'hedge_lots': 20, 'hedge_line': 50000, 'covenants': [{'ratio': 'hedge', 'limit': 1}]");
+        venue.order(Venue.MAKER, Venue.MARCH, Side.BUY, 250, 20);
+        venue.order(BORROWER, Venue.MARCH, Side.SELL, 250, 20);
+        venue.drain(BORROWER, 4_380);
+        backUp();
+        venue.done(venue.operator.setMark(Venue.MARCH, 2_800_000));
+        venue.minute();
+        venue.minute();
+        if (hasDefaulted) {
+            venue.done(venue.operator.declareDefault(BORROWER, false));
+        }
+        turnBack();
+        assertThat(venue.loan(id).state()).as("a frozen loan").isEqualTo(LoanState.ACTIVE);
+
+        decideAll("book");
+
+        assertThat(venue.loan(id).line().drawn())
+                .as("20 lots of 730 hours at 0.30")
+                .isEqualByComparingTo("4380");
+        assertThat(venue.loan(id).state()).isEqualTo(hasDefaulted ? LoanState.DEFAULTED : LoanState.ACTIVE);
     }
 
     @Test

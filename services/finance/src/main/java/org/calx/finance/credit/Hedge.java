@@ -47,7 +47,11 @@ record Hedge(Books books, Facility loan) {
                 || books.cash.isMoving(loan.accountId)) {
             return;
         }
-        long micros = Math.min(shortfallMicros, unfinancedLossMicros());
+        drawLine(Math.min(shortfallMicros, unfinancedLossMicros()));
+    }
+
+    /** Pays the borrower up to this much of the line's cash. */
+    void drawLine(long micros) {
         loan.line.draw(books.post(
                 FinanceEntryType.HEDGE_DRAW,
                 loan,

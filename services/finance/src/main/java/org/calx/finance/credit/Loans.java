@@ -299,6 +299,12 @@ public record Loans(Books books) {
         }
     }
 
+    /** Repeats a lost draw on the hedge line, whose margin shortfall is over by now. Internal: not a supported API. */
+    public void repeatLineDraw(Facility loan, long micros) {
+        new Servicing(books).bill(loan);
+        new Hedge(books, loan).drawLine(micros);
+    }
+
     /** Gives the titles of an account that a restore has lost to its successor. Internal: not a supported API. */
     public void passLostTitles(int lostId, int successorId) {
         new LostCredit(books).passTitles(lostId, successorId);

@@ -22,6 +22,7 @@ import org.calx.finance.internal.standing.Commitments;
 import org.calx.finance.internal.standing.DefaultCase;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
+import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 import org.calx.finance.units.Security;
@@ -48,6 +49,13 @@ public record Creditors(Books books, DefaultCase open) {
                 .running(open.accountId).stream()
                         .filter(loan -> loan.accountId == open.accountId)
                         .toList();
+    }
+
+    /** Whether the amount of a claim is in doubt until an operator has decided an open item. */
+    boolean hasFrozenClaim() {
+        return Stream.of(loans(), sales(), unitLoans())
+                .<Document>flatMap(List::stream)
+                .anyMatch(books::isFrozen);
     }
 
     Stream<ExchangeEvent.DefaultDeclared> declaration() {

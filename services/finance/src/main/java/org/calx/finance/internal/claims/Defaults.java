@@ -91,6 +91,9 @@ public record Defaults(Books books) {
             creditors.refresh();
             new Estate(books, open).advance(hasGrid);
         } else if (open.stage == DefaultStage.DECLARED) {
+            if (creditors.hasFrozenClaim()) {
+                return;
+            }
             creditors.loans().forEach(new Foreclosure(books)::discharge);
             if (open.unpaidMicros() > 0) {
                 creditors.sales().forEach(new Receivables(books)::discharge);

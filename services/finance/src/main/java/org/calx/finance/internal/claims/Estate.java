@@ -49,10 +49,12 @@ public final class Estate {
 
     /** Titles go to auction only after the contracts' close-out, which lowers the sold rent on them. */
     void advance(boolean hasGrid) {
-        if (hasGrid
+        boolean awaitsGrid = hasGrid
                 && !Commitments.of(books, open.accountId).closedOut()
-                && !(isFinishing && books.nowS > open.sinceS + RAISE_EVERY_S)) {
-            open.waitingFor = List.of("the close-out in the compute market");
+                && !(isFinishing && books.nowS > open.sinceS + RAISE_EVERY_S);
+        if (awaitsGrid || creditors.hasFrozenClaim()) {
+            open.waitingFor =
+                    List.of(awaitsGrid ? "the close-out in the compute market" : "the decision on an open item");
             open.awaitsPositions = false;
             open.awaitsSale = false;
             return;

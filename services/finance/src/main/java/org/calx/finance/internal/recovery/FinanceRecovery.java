@@ -176,6 +176,10 @@ public final class FinanceRecovery implements DealHooks {
         try {
             if (purpose == Purpose.DRAW && deal instanceof Facility loan) {
                 new Loans(books).repeatDraw(loan, move.units());
+            } else if (purpose == Purpose.HEDGE_LINE
+                    && deal instanceof Facility loan
+                    && cash.toAccountId() == loan.accountId) {
+                new Loans(books).repeatLineDraw(loan, cash.micros());
             } else if (deal instanceof UnitLoan loan) {
                 new LoanSettlement(books, loan).repeat(purpose, cash.micros(), move.units());
             } else if (purpose == Purpose.UNIT_BID && deal instanceof UnitBid bid) {

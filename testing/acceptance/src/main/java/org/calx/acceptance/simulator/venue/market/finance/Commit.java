@@ -111,6 +111,14 @@ final class Commit {
         return lost.stream().filter(isAlike).findFirst().map(lost::remove).isPresent();
     }
 
+    /** Returns whether a lost entry of the same deal had all of an entry's legs. */
+    boolean hasLostLegs(PostedEntry posted) {
+        return lost.stream()
+                .map(PostedEntry::entry)
+                .anyMatch(entry -> entry.deal().equals(posted.entry().deal())
+                        && entry.legs().containsAll(posted.entry().legs()));
+    }
+
     static boolean isOf(PostedEntry posted, FinanceEntryType type) {
         return posted.entry().type().equals(type.word());
     }

@@ -107,23 +107,27 @@ final class LoanRules extends DealRules {
                 new LoanDebt(commit, loan).draw(Commit.quantity(posted), posted.timeS());
             }
         } else if (Commit.isOf(posted, HEDGE_DRAW)) {
-            long micros = legs.pay(
-                    HEDGE_DRAW,
-                    loan,
-                    "hedge_line",
-                    loan.pot("hedge_line"),
-                    lineNeedMicros(billed(loan, posted.timeS())),
-                    loan.owner());
-            loan.at("line").add("drawn", micros).add("outstanding", micros);
+            onLineDraw(loan, posted);
+        } else if ("running_interest".equals(first.purpose()) && !repaidInPart.contains(loan.id())) {
+            billed(loan, posted.timeS()).accelerate(posted.timeS());
+        } else if (Set.of("swept", "reserve").contains(first.from().name())) {
+            billed(loan, posted.timeS()).payFrom(first.from().name());
+        }
+    }
+
+    /** A lost draw is repeated leg by leg, with the amounts that it had. */
+    private void onLineDraw(Doc loan, PostedEntry posted) {
+        LoanDebt debt = billed(loan, posted.timeS());
+        boolean isRepeated = commit.isBackdated(posted) && commit.hasLostLegs(posted);
+        long dueMicros = isRepeated ? posted.entry().legs().getFirst().micros() : lineNeedMicros(debt);
+        long micros = legs.pay(HEDGE_DRAW, loan, "hedge_line", loan.pot("hedge_line"), dueMicros, loan.owner());
+        loan.at("line").add("drawn", micros).add("outstanding", micros);
+        if (!isRepeated) {
             findings.expect(
                     loan,
                     "the number of draws on its line",
                     commit.entries(loan, HEDGE_DRAW).count(),
                     1);
-        } else if ("running_interest".equals(first.purpose()) && !repaidInPart.contains(loan.id())) {
-            billed(loan, posted.timeS()).accelerate(posted.timeS());
-        } else if (Set.of("swept", "reserve").contains(first.from().name())) {
-            billed(loan, posted.timeS()).payFrom(first.from().name());
         }
     }
 
