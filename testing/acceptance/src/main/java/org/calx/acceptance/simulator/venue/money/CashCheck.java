@@ -42,6 +42,15 @@ public final class CashCheck implements Check {
                     AND account = booked.account AND to_account = booked.to_account)
             """;
 
+    /**
+     * Sums how much more the exchange may hold of an account than the journals say. What a dismissed deal lacks is taken from its release.
+     * An open item's surplus cannot go back while another deal of the account is short.
+     */
+    private static final String UNALIGNED_HOLDS = """
+            SELECT SUM(micros) FROM calx_deal_balance WHERE account = ? AND to_account = 0
+                AND (micros < 0 OR deal IN (SELECT item_key FROM calx_open_item WHERE is_open))
+            """;
+
     private record Route(DealId deal, int payerId, int payeeId) {}
 
     private final World world;
@@ -206,13 +215,10 @@ public final class CashCheck implements Check {
                     micros + startMicros.getOrDefault(id, 0L),
                     loggedMicros,
                     leadMicros.getOrDefault(id, 0L) + lostFeesMicros.getOrDefault(id, 0L));
-            // What the hold of a dismissed deal lacks is taken from its release.
-            long lackMicros = sql.number(
-                    "SELECT SUM(micros) FROM calx_deal_balance WHERE account = ? AND to_account = 0 AND micros < 0",
-                    id);
+
             compare(
                     "what is held of account " + id,
-                    heldMicros.getOrDefault(id, 0L) + lackMicros,
+                    heldMicros.getOrDefault(id, 0L) + sql.number(UNALIGNED_HOLDS, id),
                     ledger.heldMicros(id, agentId),
                     0);
             if (isSettled) {
