@@ -62,6 +62,8 @@ final class JobWatch implements Check {
                         && takesNewWork(lease)
                         && isIdle(lease)
                         && !hasNewNeighbour(turn, lease))
+                .filter(lease -> !quoted.hasNonNull("own_hours")
+                        || !isLentAt(lease, quoted.at("/own_hours/until_s").asLong()))
                 .filter(lease -> scene.history
                         .callsOn(lease.leaseId(), "run_job", "submit_job")
                         .noneMatch(call -> call.time().getEpochSecond() > nowS - LAG_S))
@@ -72,6 +74,17 @@ final class JobWatch implements Check {
                         turn.customer(),
                         "pays for new machines for %s while lease %s is idle".formatted(workload, lease.leaseId()),
                         "no-lease-named"));
+    }
+
+    /** Whether an older workload will have moved to a lease by a time, because the hours that it uses now end first. */
+    private boolean isLentAt(LeaseView lease, long atS) {
+        return scene.store
+                .leases
+                .all()
+                .filter(Lease::isLive)
+                .flatMap(other -> other.placements.stream())
+                .flatMap(node -> node.draws.stream())
+                .anyMatch(draw -> draw.leaseId() == lease.leaseId() && draw.unitsAt(atS) > 0);
     }
 
     /** A node that is hot, has only just recovered or is about to go into maintenance gets no new workloads. */
