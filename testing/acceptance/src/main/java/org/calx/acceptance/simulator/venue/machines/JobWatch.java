@@ -65,7 +65,7 @@ final class JobWatch implements Check {
                 .filter(lease -> !quoted.hasNonNull("own_hours")
                         || !isLentAt(lease, quoted.at("/own_hours/until_s").asLong()))
                 .filter(lease -> scene.history
-                        .callsOn(lease.leaseId(), "run_job", "submit_job")
+                        .callsOn(lease.leaseId(), "run_job", "submit_job", "check_lease")
                         .noneMatch(call -> call.time().getEpochSecond() > nowS - LAG_S))
                 .findFirst()
                 .ifPresent(lease -> scene.violate(
