@@ -97,8 +97,9 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
 
     /** The fee of such a release is in the log already. */
     private boolean wasReleasedInLostTime() {
+        FirmContract contract = commit.store.contracts.get(lease.contract());
         return !commit.has(GridEntryType.RELEASE_FEE, lease)
-                && !commit.has(GridEntryType.DAMAGES, lease)
+                && !commit.has(GridEntryType.DAMAGES, contract == null ? lease : contract)
                 && commit.store
                         .lostEntries(GridEntryType.RELEASE, lease)
                         .findAny()
