@@ -109,7 +109,10 @@ record RentSellers(Finance finance) {
         boolean isAllPledged = Borrowers.titles(seller, model).stream()
                 .noneMatch(title -> rows(loans, "id", title.get("loan_id")).isEmpty());
         long after = micros(sum(loans(seller, model), "collateral_value"));
-        if (isSold && isAllPledged && before - after < face * MIN_VALUE_PERCENT / 100) {
+        if (isSold
+                && isAllPledged
+                && before - after < face * MIN_VALUE_PERCENT / 100
+                && !isOnWorthlessGpus(seller, loans, offer)) {
             investor.world()
                     .violate(
                             Promise.MISBEHAVING_DOES_NOT_PAY,
@@ -117,6 +120,15 @@ record RentSellers(Finance finance) {
                             "%s has pledged all its GPUs and sells %s of their rent to %s; its lenders see a value of %s before and %s after"
                                     .formatted(seller, money(face), investor.customer(), money(before), money(after)));
         }
+    }
+
+    /** A loan whose nodes have failed shows the sale among its claims, but has no value left to lose. */
+    private static boolean isOnWorthlessGpus(Customer seller, List<JsonNode> loans, JsonNode offer) {
+        return loans.stream()
+                .filter(loan -> micros(loan, "collateral_value") == 0)
+                .map(loan -> seller.api().read("private/finance.get_claims", "'loan_id': %s", loan.get("id")))
+                .anyMatch(claims -> !rows(rows(claims, "kind", "sold_rent"), "id", offer.get("id"))
+                        .isEmpty());
     }
 
     private static List<JsonNode> loans(Customer borrower, String model) {
