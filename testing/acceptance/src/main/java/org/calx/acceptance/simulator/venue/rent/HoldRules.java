@@ -55,7 +55,7 @@ record HoldRules(Commit commit) {
                     "grid.rent_hold",
                     lease,
                     lease.pendingMicros,
-                    micros,
+                    micros - leftBehindMicros(lease),
                     micros + settledMicros + lease.pricesMicros.size());
         } else if (conversion.state == ConversionState.PENDING) {
             long firstMicros = Hours.rentMicros(lease, lease.startS, conversion.dueByS);
@@ -113,6 +113,7 @@ record HoldRules(Commit commit) {
                 || lease.endS < before.endS
                 || before.isLive() && lease.isOver()
                 || lease.origin == Lease.Origin.BID && before.state == LeaseState.PENDING;
+        long deferredMicros = lease.tier == Tier.SPOT || before.pendingMicros > 0 ? leftBehindMicros(lease) : 0;
         long roundingMicros = lease.pricesMicros.size() + lease.paidMicros.size();
         long maxMicros = isTrimmed
                 ? neededMicros + Vat.addedMicros(lease, lease.settledS) + unusedMicros(before, lease)
@@ -121,7 +122,7 @@ record HoldRules(Commit commit) {
                 "wrong-held-rent",
                 lease,
                 heldMicros,
-                mayLack ? 0 : neededMicros - pausedMicros(lease) - leftBehindMicros(lease) - roundingMicros,
+                mayLack ? 0 : neededMicros - pausedMicros(lease) - deferredMicros - roundingMicros,
                 maxMicros + roundingMicros);
         commit.requireEqual("wrong-held-rent", lease, lease.heldMicros, heldMicros);
     }
@@ -139,7 +140,10 @@ record HoldRules(Commit commit) {
         return micros;
     }
 
-    /** The rent of the own hours that a preempted workload was to use on its former nodes. It is held once the workload has new ones. */
+    /**
+     * The rent of the own hours that a workload was to use on its former nodes. It is held once a preempted workload has new nodes, and
+     * once the exchange has answered a hold that was requested before the move.
+     */
     private static long leftBehindMicros(Lease lease) {
         long priceSeconds = 0;
         for (Placement placement : lease.placements) {
@@ -152,7 +156,7 @@ record HoldRules(Commit commit) {
                                 (fromS, toS) -> Hours.overlapS(fromS, toS, draw.fromS(), draw.toS()));
             }
         }
-        return lease.tier == Tier.SPOT ? Math.ceilDiv(priceSeconds, Hours.HOUR_S) : 0;
+        return Math.ceilDiv(priceSeconds, Hours.HOUR_S);
     }
 
     /** What a contract's instalment brings, which is that of the whole month even if it is late. */
