@@ -147,6 +147,21 @@ class OutageHoursTest extends ContractTestBase {
     }
 
     @Test
+    void aNewOwnerOfTheGpusCutsNoHours() {
+        long lenderId = rentLender(1);
+        JobView job = runJob(1);
+        market.pass(60);
+        TitledDisputes.giveTitles(market, BOB);
+        List<Usage.Interval> intervals = List.of(fromNow(lenderId, 1, HOUR), fromNow(job.leaseId(), 1, HOUR));
+        stopFor(2 * HOUR);
+
+        cluster.report(intervals, List.of());
+
+        assertThat(market.lease(ALICE, lenderId).usedS()).isGreaterThanOrEqualTo(HOUR);
+        assertThat(venuesDebt()).isZero();
+    }
+
+    @Test
     void commissionsDoNotPayWhatTheOperatorIsAskedToTransfer() {
         stopFor(3 * HOUR);
         reportSpot();
@@ -205,13 +220,17 @@ class OutageHoursTest extends ContractTestBase {
         return market.rent(ALICE, Market.h100(gpus, 5, Tier.STANDARD)).leaseId();
     }
 
-    private JobView runJobAndRelease(long lenderId, int jobGpus, long lentS) {
+    private JobView runJob(int jobGpus) {
         Task task = RelayTestBase.task("resources: {model: H100, gpus: " + jobGpus + ", hours: 3}\ncommand: train\n");
-        JobView job = market.call(
+        return market.call(
                 ALICE,
                 "run_job",
                 new RunTask("job", task, Optional.empty(), Optional.empty(), Optional.empty()),
                 JobView.class);
+    }
+
+    private JobView runJobAndRelease(long lenderId, int jobGpus, long lentS) {
+        JobView job = runJob(jobGpus);
         market.pass(lentS);
         market.act(ALICE, "release", new LeaseId(lenderId));
         market.work();

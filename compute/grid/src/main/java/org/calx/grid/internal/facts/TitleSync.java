@@ -85,6 +85,8 @@ public record TitleSync(Transactions transactions, GridClock clock, Bookings boo
             rest.draws = Draw.after(old.draws, fromS);
             old.draws = Draw.before(old.draws, fromS);
             old.cut(fromS, clock.nowS());
+            // Its hours go on under the new owner, so an outage cannot keep anything from its agent.
+            old.plannedToS = 0;
             transactions.changed(old.lease).placements.add(rest);
             bookings.book(old.lease, rest);
         }
