@@ -146,6 +146,24 @@ class OutageHoursTest extends ContractTestBase {
         assertThat(market.lease(ALICE, workloadId).usedS() - usedS).isEqualTo(2 * HOUR);
     }
 
+    /** Both leases run on for an hour at 2.50, and the buyer pays for the one GPU that its job uses. */
+    @Test
+    void aJobThatMovedBetweenTwoReleasedLeasesIsDeductedOnce() {
+        long firstId = rentLender(1);
+        long secondId = market.rent(ALICE, Market.h100(1, 6, Tier.STANDARD)).leaseId();
+        long workloadId = runJobAndRelease(firstId, 1, 60).leaseId();
+        market.act(ALICE, "release", new LeaseId(secondId));
+        market.work();
+        List<Usage.Interval> intervals =
+                List.of(fromNow(firstId, 1, HOUR), fromNow(secondId, 1, HOUR), fromNow(workloadId, 1, HOUR));
+        stopFor(2 * HOUR);
+
+        cluster.report(intervals, List.of());
+        cluster.report(intervals, List.of());
+
+        assertThat(venuesDebt()).isEqualByComparingTo("2.50");
+    }
+
     @Test
     void aNewOwnerOfTheGpusCutsNoHours() {
         long lenderId = rentLender(1);

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.internal.lost.LostUsage;
 import org.calx.grid.internal.matching.OwnHours;
@@ -133,24 +134,26 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
         if (canGiveWay(placement, source) && canBeCleared(source, hours)) {
             return hours.takenUnits(source, true);
         }
-        int running = hours.takenUnits(source, false);
+        int kept = hours.takenUnits(source, false);
         int undrawn = source.units
                 - source.node.bookings.stream()
                         .mapToInt(workload -> drawnUnits(workload, source))
                         .sum();
         // The agent may be starting a job that fits. A workload that took its units would lose them again, with no
         // others to buy.
-        boolean isJobStarting = placement.lease.use.unpaidS == 0
-                && minWaitingUnits(source).stream().anyMatch(units -> running + units <= undrawn);
-        return isJobStarting ? Math.min(hours.takenUnits(source, true), undrawn) : running;
+        for (int units : waitingUnits(source).toArray()) {
+            if (placement.lease.use.unpaidS == 0 && kept + units <= undrawn) {
+                kept += units;
+            }
+        }
+        return kept;
     }
 
-    /** The units that the smallest waiting job of a booking needs; empty if none waits. */
-    private static OptionalInt minWaitingUnits(Placement source) {
+    /** The units that each waiting job of a booking needs. */
+    private static IntStream waitingUnits(Placement source) {
         return source.lease.jobs.stream()
                 .filter(job -> job.state != JobState.RUNNING)
-                .mapToInt(job -> Math.min(OwnHours.unitsOf(job, source), source.units))
-                .min();
+                .mapToInt(job -> Math.min(OwnHours.unitsOf(job, source), source.units));
     }
 
     /** The units that a workload draws from a booking now, or at the booking's start if that is later. */
@@ -186,7 +189,7 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
 
     /** Whether enough workloads can leave a booking for one of its waiting jobs. Otherwise those that left would pay in vain. */
     private boolean canBeCleared(Placement source, OwnHours hours) {
-        OptionalInt waiting = minWaitingUnits(source);
+        OptionalInt waiting = waitingUnits(source).min();
         if (waiting.isEmpty()) {
             return true;
         }

@@ -39,6 +39,9 @@ public final class Placement {
     /** Its units that the venue pays for after an outage, under its own lease or under one that had lent them. */
     public Timeline compensatedUnits = new Timeline();
 
+    /** By the id of each lender that was cut, the units that an outage's reports have counted as borrowed from that lender. */
+    public TreeMap<Long, Timeline> borrowedUnits = new TreeMap<>();
+
     public Timeline usage = new Timeline();
 
     /** The account's own hours that pay for it, which it neither books nor is billed for. They reach past its end if its lease renews. */

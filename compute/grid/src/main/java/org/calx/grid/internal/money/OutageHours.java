@@ -135,7 +135,11 @@ public record OutageHours(Grid grid, GridJournal journal) {
         Timeline paidOfLease = billedUnits(place, cut.nodeId, fromS, toS);
         paidOfLease.add(fromS, toS, cut.compensatedUnits);
         cut.draws.forEach(draw -> paidOfLease.add(draw.fromS(), draw.toS(), draw.units()));
-        lent.forEach(part -> paidOfLease.add(part.fromS(), part.toS(), part.paidUnits()));
+        for (LentUnits part : lent) {
+            grid.changed(part.lease());
+            part.attributeTo(lease);
+            paidOfLease.add(part.fromS(), part.toS(), part.paidUnits());
+        }
         capAtUnpaid(payable, paidOfLease, reportedUnits, fromS, toS);
 
         // Many leases can have left the same GPUs before an outage, and only one of them ran on.
@@ -151,7 +155,6 @@ public record OutageHours(Grid grid, GridJournal journal) {
         cut.compensatedS = toS;
         cut.compensatedUnits.set(fromS, toS, reportedUnits);
         for (LentUnits part : lent) {
-            grid.changed(part.lease());
             part.workload().compensatedUnits.add(part.fromS(), part.toS(), Math.min(reportedUnits, part.unpaidUnits()));
         }
         grid.changed(node).compensatedUnits.add(fromS, toS, payable);
