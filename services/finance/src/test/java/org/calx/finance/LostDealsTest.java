@@ -99,6 +99,32 @@ class LostDealsTest extends VenueTestBase {
     }
 
     @Test
+    void aDefaultWhoseEndIsForgottenTakesNoNewDeposit() throws IOException {
+        venue.enrol(1);
+        venue.lend("");
+        venue.drain(BORROWER, 0);
+        declareDefault(false);
+        backUp();
+        declareDefault(true);
+        venue.pass(Duration.ofHours(2));
+        venue.minute();
+        assertThat(venue.mirror.obligations().hasDeclaredDefault(BORROWER)).isFalse();
+        venue.done(venue.operator.deposit(BORROWER, Currency.USD, 10_000 * Currency.MICROS));
+        venue.allow(BORROWER, 10_000);
+
+        turnBack();
+
+        assertThat(venue.cash(BORROWER)).isEqualByComparingTo("10000");
+    }
+
+    private void declareDefault(boolean finish) {
+        venue.done(venue.operator.declareDefault(BORROWER, finish));
+        for (int minute = 0; minute < 8; minute++) {
+            venue.minute();
+        }
+    }
+
+    @Test
     void aReversedDrawIsUndrawnAgain() throws IOException {
         venue.enrol(1);
         long id = funded("");

@@ -115,7 +115,7 @@ public record Foreclosure(Books books) {
     /** Auctions a declared defaulter's free titles to one model, as many as should raise an amount at half their value. */
     public void sellFreeTitles(int accountId, long micros) {
         List<Title> free = books.owned(Title.class, accountId).stream()
-                .filter(title -> title.loanId == 0)
+                .filter(title -> title.loanId == 0 && !books.isFrozen(title))
                 .toList();
         if (free.isEmpty()) {
             return;

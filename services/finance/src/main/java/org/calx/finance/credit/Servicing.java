@@ -49,7 +49,7 @@ public record Servicing(Books books) {
         long advanceMicros =
                 books.cash.isActive(loan.accountId) ? loan.sweepDueMicros + loan.reserveShortfallMicros() : 0;
         loan.collecting = !loan.isDischarged
-                && books.cash.collect(Purpose.COLLECTION, loan.id, loan.accountId, loan.dueMicros() + advanceMicros);
+                && Standing.collect(books, Purpose.COLLECTION, loan, loan.dueMicros() + advanceMicros);
         if (!loan.collecting) {
             conclude(loan);
         }

@@ -266,11 +266,8 @@ public record Receivables(Books books) {
                     receivable.overdueS = books.nowS;
                 }
                 receivable.writtenOffMicros = source.isOpen() ? 0 : receivable.faceMicros() - receivable.earnedMicros;
-                receivable.collecting = books.cash.collect(
-                        Purpose.RECEIVABLE_PAYMENT,
-                        receivable.id,
-                        receivable.accountId,
-                        receivable.collectableMicros());
+                receivable.collecting =
+                        Standing.collect(books, Purpose.RECEIVABLE_PAYMENT, receivable, receivable.collectableMicros());
                 endIfSettled(receivable);
             }
         }

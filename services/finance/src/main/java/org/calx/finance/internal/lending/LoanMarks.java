@@ -81,7 +81,7 @@ public record LoanMarks(Books books) {
         if (micros == 0 || loan.isCollecting) {
             return;
         }
-        loan.isCollecting = books.cash.collect(Purpose.UNIT_COLLATERAL, loan.id, loan.accountId, micros);
+        loan.isCollecting = Standing.collect(books, Purpose.UNIT_COLLATERAL, loan, micros);
         if (!loan.isCollecting || books.cash.collectableMicros(loan.accountId, Purpose.UNIT_COLLATERAL) < micros) {
             call(settlement);
         }

@@ -3,7 +3,9 @@ package org.calx.finance.internal.standing;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.finance.api.Common.Purpose;
 import org.calx.finance.state.Books;
+import org.calx.finance.state.Document;
 import org.calx.finance.state.Money;
 import org.calx.model.Currency;
 import org.calx.model.Segregation;
@@ -50,6 +52,20 @@ public final class Standing {
                 .find(accountId)
                 .filter(books.venue::isInDefault)
                 .isPresent();
+    }
+
+    /**
+     * Holds as much of a deal's debt as its owner can pay. A declared default protects the debtor until this service has discharged the debts,
+     * which can be later than the default's end at the exchange.
+     *
+     * @return whether an answer will come
+     */
+    public static boolean collect(Books books, Purpose purpose, Document deal, long micros) {
+        return micros > 0
+                && DefaultCase.of(books, deal.accountId)
+                        .filter(open -> open.stage == ClaimsApi.DefaultStage.DECLARED)
+                        .isEmpty()
+                && books.cash.collect(purpose, deal.id, deal.accountId, micros);
     }
 
     /** Whether operators have declared its default, so that its creditors are paid by rank. */
