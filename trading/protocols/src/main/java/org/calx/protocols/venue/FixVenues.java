@@ -86,7 +86,8 @@ public final class FixVenues implements VenueFactory {
         if (marks && "4.4".equals(version)) {
             throw config.wrong(at + "marks", "needs version 5.0SP2");
         }
-        String currency = config.yes(at + "positions", true) ? config.text(at + "currency", "USD") : "";
+        String currency =
+                config.yes(at + "positions", true) ? config.text(at + "currency", config.text("currency", "USD")) : "";
         return new FixVenue(
                 new FixVenue.Settings(
                         endpoint, config.text(at + "account", ""), currency, features(config, at + "features"), marks),
