@@ -46,13 +46,13 @@ public final class IdleStores {
     }
 
     /**
-     * Starts watching, if the venue prunes and this is the machine with the stores, or any host: each may supply the log of a new one.
+     * Starts watching, if this is the machine with the stores, or any host: each may supply the log of a new one. A venue that does not
+     * prune by itself needs the hold too, because its operator can prune by hand.
      *
      * @return what stops it
      */
     public static Runnable start(VenueFolder folder, Consumer<String> notices) {
-        if (!StrictFiles.existsUnchecked(folder.nodeData(0)) && !Roster.isGrown(folder)
-                || !Upkeep.read(folder).prunes()) {
+        if (!StrictFiles.existsUnchecked(folder.nodeData(0)) && !Roster.isGrown(folder)) {
             return () -> {};
         }
         IdleStores stores = new IdleStores(folder, process -> AdminClient.isReady(process.admin()), notices);

@@ -87,11 +87,6 @@ public record Upkeep(
         return folder.path().resolve(ColdFiles.KEY);
     }
 
-    /** Whether the nodes prune by themselves. */
-    public boolean prunes() {
-        return nodeText.contains("keep-snapshots");
-    }
-
     public static ConfigFile ofOwnSite(VenueFolder folder) {
         ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
         return Sites.read(folder)

@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.calx.cluster.internal.EventsHold;
 import org.calx.service.internal.history.StoreMark;
+import org.calx.testkit.process.Poll;
 import org.calx.venue.FolderVenue;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
@@ -40,6 +43,26 @@ class IdleStoresTest {
         Files.delete(store);
         stores.check();
         assertThat(hold).doesNotExist();
+    }
+
+    @Test
+    void theEventsAlsoStayAtAVenueThatIsPrunedByHand(@TempDir Path temp) throws IOException {
+        VenueFolder folder = new FolderVenue(temp.resolve("venue")).folder;
+        Files.writeString(folder.config(), "\nkeep-snapshots = 0\n", StandardOpenOption.APPEND);
+        Path hold = EventsHold.file(Files.createDirectories(folder.nodeData(0)));
+        Files.createFile(
+                Files.createDirectories(folder.path().resolve("services")).resolve("records.db"));
+        StoreMark.inVenue(folder.path(), "records").write(true);
+        List<String> notices = new CopyOnWriteArrayList<>();
+
+        Runnable stop = IdleStores.start(folder, notices::add);
+        try {
+            Poll.until("the switched-off service is reported", () -> !notices.isEmpty());
+        } finally {
+            stop.run();
+        }
+
+        assertThat(hold).hasContent("records");
     }
 
     @Test
