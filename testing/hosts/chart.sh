@@ -39,6 +39,11 @@ helm upgrade one "$chart" "${all[@]}"
 helm install three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts
 helm template three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts |
   kubectl apply --dry-run=server --validate=strict -f - 2>/dev/null
+# An operator's own proxies must not shut the relays out.
+helm template two "$chart" "${all[@]}" --set 'feedRelays.podNetwork={10.244.0.0/16,fd00::/56}' \
+  --set-string 'settings=trusted-proxies = ["192.0.2.5"]' | grep -o 'trusted-proxies .*' | diff - <(
+  printf 'trusted-proxies %s\n' '= ["192.0.2.5"]' '+= "10.244.0.0/16"' '+= "fd00::/56"'
+)
 kubectl get statefulsets,services,pvc,pdb -o name
 kubectl get service/one-metrics service/three-{0,1,2}-metrics statefulset/three-{0,1,2} pvc/three-backups {deployment,service}/three-feed >/dev/null
 ports=$(kubectl get statefulset three-2 -o 'jsonpath={.spec.template.spec.containers[0].ports[*].containerPort}')

@@ -23,10 +23,13 @@ metrics: false
 feedRelays:
   # Each takes 19,000 WebSockets.
   replicas: 0
-  # The pods' addresses, such as 10.244.0.0/16. They become the gateway's trusted-proxies, so any pod there can state clients' addresses.
+  # The pods' addresses, such as 10.244.0.0/16, or a list of such ranges.
+  # They are added to the gateway's trusted-proxies, so any pod there can state clients' addresses.
   podNetwork: ""
-  # With tlsSecret, a name in its certificate.
+  # With tlsSecret, a name in its certificate. Relays trust the certificates in that secret, so it should include the issuer's.
   tlsName: ""
+  # Further lines of a relay's file, such as the trusted-proxies of your load balancer, or ops for metrics.
+  settings: ""
   resources:
     requests: { cpu: 500m, memory: 768Mi }
 backups:

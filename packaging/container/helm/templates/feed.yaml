@@ -34,8 +34,9 @@ spec:
                 {{- else }}
                 follow = ["http://{{ .Release.Name }}:8080"]
                 insecure-http = true
-                trusted-proxies = [{{ quote $pods }}]
+                trusted-proxies = {{ $pods | toStrings | toJson }}
                 {{- end }}
+                {{- .Values.feedRelays.settings | default "" | nindent 16 }}
           ports:
             - { name: api, containerPort: 8080 }
           readinessProbe:

@@ -66,9 +66,6 @@ spec:
                 {{- else }}
                 insecure-http = true
                 {{- end }}
-                {{- with ($.Values.feedRelays).podNetwork }}
-                trusted-proxies = [{{ quote . }}]
-                {{- end }}
                 {{- if $.Values.fix }}
                 fix.address = "0.0.0.0:9878"
                 {{- end }}
@@ -87,6 +84,10 @@ spec:
                 {{- end }}
                 {{- end }}
                 {{- $.Values.settings | nindent 16 }}
+                {{- /* Added last, so that a list in the settings does not shut the relays out. */}}
+                {{- range ($.Values.feedRelays).podNetwork | default list | toStrings }}
+                trusted-proxies += {{ quote . }}
+                {{- end }}
           ports:
             - { name: api, containerPort: {{ add 8080 $node }} }
             {{- if $.Values.fix }}
