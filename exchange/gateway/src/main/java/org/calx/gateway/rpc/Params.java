@@ -42,8 +42,13 @@ public final class Params {
         tree = null;
     }
 
-    /** The parameters of a JSON-RPC request. */
+    /**
+     * The parameters of a JSON-RPC request.
+     *
+     * @throws RpcException if the request's version or id is invalid, or its parameters are not an object
+     */
     public static Params of(ObjectNode request) {
+        Request.checkEnvelope(request);
         return Request.params(request);
     }
 

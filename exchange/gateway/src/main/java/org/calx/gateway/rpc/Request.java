@@ -10,8 +10,8 @@ final class Request {
 
     private Request() {}
 
-    /** The method that it calls. @throws RpcException if it is no request, or there is no such method */
-    static Method method(ObjectNode request, MethodRegistry methods) {
+    /** Throws {@link RpcException} if a request's version or id is invalid. */
+    static void checkEnvelope(ObjectNode request) {
         JsonNode version = request.get("jsonrpc");
         if (version != null && !(version.isString() && version.stringValue().equals("2.0"))) {
             throw new RpcException(ErrorCode.INVALID_REQUEST, "jsonrpc must be \"2.0\"");
@@ -22,6 +22,11 @@ final class Request {
                     "id must be a text of at most %d characters or a number of at most %d digits"
                             .formatted(Envelope.MAX_ID_LENGTH, Envelope.MAX_ID_DIGITS));
         }
+    }
+
+    /** The method that it calls. @throws RpcException if it is no request, or there is no such method */
+    static Method method(ObjectNode request, MethodRegistry methods) {
+        checkEnvelope(request);
         JsonNode name = request.get("method");
         if (name == null || !name.isString()) {
             throw new RpcException(ErrorCode.INVALID_REQUEST, "method must be a text");

@@ -34,6 +34,7 @@ import org.calx.gateway.auth.IpRanges;
 import org.calx.gateway.internal.fanout.RelayServer;
 import org.calx.gateway.internal.fanout.RelaySettings;
 import org.calx.gateway.web.Exposure;
+import org.calx.model.ApiKey;
 import org.calx.model.Side;
 import org.calx.sdk.CalxClient;
 import org.calx.testkit.client.SelfSigned;
@@ -143,6 +144,33 @@ class RelayTest {
         assertThat((JsonNode) ((ObjectNode) relayed.call(method, params)).retain("id", "result", "error"))
                 .as("%s %s", method, params.strip())
                 .isEqualTo(((ObjectNode) direct.call(method, params)).retain("id", "result", "error"));
+    }
+
+    @Test
+    void anInvalidEnvelopeIsRejectedAsAtAGateway() {
+        TestClient relayed = client(leaf);
+        for (String envelope : List.of("\"jsonrpc\":\"1.0\",\"id\":1", "\"jsonrpc\":\"2.0\",\"id\":{}")) {
+            relayed.send("{" + envelope + ",\"method\":\"public/test\"}");
+
+            JsonNode answer = relayed.await(message -> message.has("error") || message.has("result"));
+
+            assertThat(answer.at("/error/code").asInt(0)).as(envelope).isEqualTo(-32_600);
+        }
+    }
+
+    @Test
+    void subscribingAgainForAnotherAccountReplacesThePrivateChannel() {
+        venue.done(venue.operator.registerApiKey(new ApiKey("maker", GatewayVenue.MAKER_ACCOUNT, ApiKey.READ)));
+        venue.keys.put("maker", "secret");
+        venue.awaitGateway();
+        TestClient watcher = client(leaf).signIn(READER_KEY, READER_SECRET);
+        watcher.result("private/subscribe", channels(ORDERS));
+
+        watcher.signIn("maker", "secret").result("private/subscribe", channels(ORDERS));
+        client(parent).signIn(KEY, SECRET).result("private/buy", ORDER);
+        venue.makerOrder(Side.SELL, 300, 1);
+
+        assertThat(watcher.next(ORDERS).get("direction").asString()).isEqualTo("sell");
     }
 
     @Test

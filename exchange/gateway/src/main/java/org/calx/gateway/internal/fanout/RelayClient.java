@@ -36,8 +36,9 @@ import tools.jackson.databind.node.ObjectNode;
  * gateway, which alone checks keys and parameters. A client that needs no such stream costs the gateway nothing.
  */
 final class RelayClient implements Receiver {
-    /** The id of a request to which the relay adds its own part of the answer. */
-    private static final String OWN_ID = "calx-relay";
+    /** The id of a request to which the relay adds its own part of the answer. It is random, so that no client uses it too. */
+    private static final String OWN_ID =
+            "relay-" + Long.toHexString(Environment.secureRandom().nextLong());
 
     private static final String OWN_ANSWER = "{\"jsonrpc\":\"2.0\",\"id\":\"" + OWN_ID + "\"";
     private static final Pattern OWN_METHODS = Pattern.compile(

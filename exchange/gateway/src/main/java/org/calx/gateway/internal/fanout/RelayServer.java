@@ -12,7 +12,6 @@ import io.helidon.websocket.WsListener;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -61,6 +60,9 @@ public final class RelayServer implements AutoCloseable {
     private final Shares waiting = new Shares(Runtime.getRuntime().maxMemory() / WAITING_PART_OF_HEAP);
     private final ConnectionCount remoteCount = new ConnectionCount(Follower.MAX_CLIENTS);
     private final CompletableFuture<String> ended = new CompletableFuture<>();
+    /** By upstream, the last failure that was logged since the relay was ready. */
+    private final Map<String, String> loggedFailures = new ConcurrentHashMap<>();
+
     private final ConnectionCount count;
     private final RateLimiter rates;
     private final HttpProxy proxy;
@@ -155,13 +157,12 @@ public final class RelayServer implements AutoCloseable {
     }
 
     private void follow() {
-        Map<String, String> logged = new HashMap<>();
         try {
             for (int turn = 0; !ended.isDone(); turn++) {
                 String origin =
                         settings.upstreams().get(turn % settings.upstreams().size());
                 String reason = followUntilLost(origin);
-                if (!reason.equals(logged.put(origin, reason))) {
+                if (!reason.equals(loggedFailures.put(origin, reason))) {
                     LOG.log(System.Logger.Level.WARNING, "the relay cannot follow {0}: {1}", origin, reason);
                 }
             }
@@ -185,7 +186,10 @@ public final class RelayServer implements AutoCloseable {
                 return;
             }
             feed = new SharedFeed(upstream);
-            LOG.log(System.Logger.Level.INFO, "the relay follows {0}", origin);
+            if (!loggedFailures.isEmpty()) {
+                loggedFailures.clear();
+                LOG.log(System.Logger.Level.WARNING, "the relay now follows {0}", origin);
+            }
             upstream.ended.thenRunAsync(this::closeClients, this::post);
         });
         try {

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
@@ -124,6 +125,9 @@ final class Upstream implements WebSocket.Listener {
 
     @Override
     public void onError(WebSocket socket, Throwable error) {
-        ended.complete(String.valueOf(error));
+        ended.complete(
+                error instanceof WebSocketHandshakeException refused
+                        ? "it answers HTTP " + refused.getResponse().statusCode() + "; is this its API's port?"
+                        : String.valueOf(error));
     }
 }
