@@ -219,6 +219,6 @@ class Machine(Host):
         return len(re.findall(r"^listening ", self.output.read_text(), re.MULTILINE))
 
     def accept(self, invitation: str) -> None:
-        words = next(line for line in invitation.splitlines() if "calx host join" in line).split()
-        self.calx("host", "join", self.folder, *words[4:])
+        words = next(line for line in invitation.splitlines() if "calx venue host join" in line).split()
+        self.calx("host", "join", self.folder, *words[5:])
         self.up()

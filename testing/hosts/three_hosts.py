@@ -143,8 +143,8 @@ class Host:
         return self.call("private/get_position", key, instrument_name=instrument)["size"]
 
     def join(self, invitation: str, address: str) -> None:
-        words = next(line for line in invitation.splitlines() if "calx host join" in line).split()
-        calx("host", "join", self.folder, *words[4:], "--address", address)
+        words = next(line for line in invitation.splitlines() if "calx venue host join" in line).split()
+        calx("host", "join", self.folder, *words[5:], "--address", address)
         self.up()
 
 

@@ -64,7 +64,7 @@ public final class HostCommand {
 
         void print(Hosts.Ticket ticket) {
             System.out.printf(
-                    "On the new machine, within %d minutes:%n%n  calx host join %s %s --token %s%n%n",
+                    "On the new machine, within %d minutes:%n%n  calx venue host join %s %s --token %s%n%n",
                     validity.toMinutes(),
                     VenueFolder.quoted(folder().path().getFileName()),
                     ticket.url(),
