@@ -30,6 +30,9 @@ final class JobWatch implements Check {
     /** How long an agent takes to follow the venue, at most. */
     private static final long LAG_S = 120;
 
+    /** Notifications are collected every few seconds, so a job that has only just failed is judged the next evening. */
+    private static final long NOTICE_LAG_S = 10;
+
     /** How long a job waits for its volume, also if its lease starts later. */
     private static final long MAX_WAIT_S = 7 * Draws.DAY_S;
 
@@ -160,6 +163,13 @@ final class JobWatch implements Check {
             checkOpen(job, state, view, runs, deal);
             return false;
         }
+        if (state == JobState.FAILED
+                && !scene.history.hasHeard(job.owner(), "job_ended", job.jobId(), job.submittedS())) {
+            if (scene.store.jobs.get(job.jobId()).endedS > scene.nowS() - NOTICE_LAG_S) {
+                return false;
+            }
+            scene.violate(Promise.WORK_KEEPS_RUNNING, "owner-not-notified", job, "failed without a notification");
+        }
         Execution last = runs.isEmpty() ? null : runs.getLast();
         boolean isDone = last != null && last.state() == Run.State.EXITED;
         if (state == JobState.SUCCEEDED && !(isDone && job.program().exitCode() == 0)
@@ -183,10 +193,6 @@ final class JobWatch implements Check {
                     job,
                     "failed: " + view.get("message"),
                     scene.history.circumstances(0, scene.nowS()));
-        }
-        if (state == JobState.FAILED
-                && !scene.history.hasHeard(job.owner(), "job_ended", job.jobId(), job.submittedS())) {
-            scene.violate(Promise.WORK_KEEPS_RUNNING, "owner-not-notified", job, "failed without a notification");
         }
         return true;
     }
