@@ -98,7 +98,8 @@ public final class ChannelHub implements ChangeListener {
                     ? UnitAmounts.messages(channel, mirror.listings())
                     : Optional.empty();
             String key = key(channel, identity) + (conversion.isPresent() ? Identity.UNITS_SUFFIX : "");
-            if (mine.containsKey(channel) && !key(channel, mine.get(channel).identity).equals(key(channel, identity))) {
+            if (mine.containsKey(channel)
+                    && !key(channel, mine.get(channel).identity).equals(key(channel, identity))) {
                 // The connection has signed in to another account, and a channel's messages do not name theirs.
                 leave(subscriber, mine.remove(channel));
             }
