@@ -127,9 +127,9 @@ record CardCheck(
                         .call("private/grid.write_off_card_debt", "'account_id': %s", each.get("account_id")));
     }
 
-    /** A hold is on its customer's statement at once, but in the journal only once the exchange has answered it. */
+    /** A hold, also one for a debt, is on its customer's statement at once, but in the journal only once the exchange has answered it. */
     private boolean hasUnansweredHold() {
-        String unanswered = "SELECT COUNT(*) FROM calx_payment WHERE state = 'SENT' AND step = 'HOLD' AND account = ?";
+        String unanswered = "SELECT COUNT(*) FROM calx_payment WHERE state = 'SENT' AND step <> 'PAY' AND account = ?";
         return world.venue().readStore(JournalFeed.GRID, sql -> sql.number(unanswered, Cards.ACCOUNT_ID)) > 0;
     }
 
