@@ -4,8 +4,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
+import org.jspecify.annotations.NullMarked;
 
 /** Holds back sign-ins and public data until the gateway has read its history. Thread-safe. */
+@NullMarked
 final class StartGate {
     static final String NEEDS_TLS =
             "this gateway accepts no keys or passwords, because it listens on a public address without TLS;"

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code .ci/lint} in a checkout without history. */
+/** {@code .ci/lint} in a small checkout. */
 @Tag("system")
 class LintTest {
     private static final String UNUSED_IMPORT = "import java.util.List;\n\nclass %s {}\n";
@@ -82,6 +82,22 @@ class LintTest {
                     .filteredOn(line -> line.contains("[NullAway]"))
                     .map(line -> line.split(":")[0])
                     .containsExactlyInAnyOrder("m/src/main/java/Marked.java", "m/src/main/java/p/InPackage.java");
+        }
+    }
+
+    @Test
+    void requiresTheNullMarkOfANewClassButNotOfAMovedOne() throws IOException {
+        write("m/src/main/java/old/Moved.java", "class Moved {}\n");
+        String commitAndMove = "cd \"$1\" && git init -q && git add . && git -c user.name=test"
+                + " -c user.email=test@example.com commit -qm first && mv m/src/main/java/old m/src/main/java/new";
+        try (Running git = Launcher.shell(Map.of(), commitAndMove, checkout.toString())) {
+            assertThat(git.exitCode()).as("%s", git.errors()).isZero();
+        }
+        write("m/src/main/java/Added.java", "class Added {}\n");
+
+        try (Running lint = lint(Map.of(), "java")) {
+            assertThat(lint.exitCode()).as("%s", lint.errors()).isEqualTo(1);
+            assertThat(lint.output()).containsExactly("m/src/main/java/Added.java: a new class needs @NullMarked");
         }
     }
 
