@@ -35,5 +35,3 @@ export function useHedgeFormat() {
   const format = useFormat();
   return useMemo(() => ({ ...format, ...createHedgeFormat(language) }), [format, language]);
 }
-
-export type HedgeFormat = ReturnType<typeof useHedgeFormat>;

@@ -46,5 +46,3 @@ export function createMarginService(rpc: RpcClient) {
     },
   };
 }
-
-export type MarginService = ReturnType<typeof createMarginService>;

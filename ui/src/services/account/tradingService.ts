@@ -94,5 +94,3 @@ export function createTradingService(rpc: RpcClient) {
     cancelAll: () => rpc.call('private/cancel_all'),
   };
 }
-
-export type TradingService = ReturnType<typeof createTradingService>;

@@ -107,5 +107,3 @@ export function createAlertsService({ account, instruments, options, tickers }: 
     remove: (id: number) => store.setState(({ alerts }) => ({ alerts: alerts.filter((alert) => alert.id !== id) })),
   };
 }
-
-export type AlertsService = ReturnType<typeof createAlertsService>;

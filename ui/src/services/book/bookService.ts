@@ -82,5 +82,3 @@ export function createBookService(hub: ChannelHub, tickers?: TickersService['sto
     },
   };
 }
-
-export type BookService = ReturnType<typeof createBookService>;

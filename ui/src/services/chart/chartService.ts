@@ -100,5 +100,3 @@ export function addTrade(candles: Candle[], price: number, lots: number, timeMs:
   };
   return [...candles.slice(0, -1), moved];
 }
-
-export type ChartService = ReturnType<typeof createChartService>;

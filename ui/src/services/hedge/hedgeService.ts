@@ -166,5 +166,3 @@ function parseFilled(raw: unknown): Filled {
   const lots = num(order.filled_amount) ?? 0;
   return { lots, price: lots > 0 ? (num(order.average_price) ?? num(order.price)) : null };
 }
-
-export type HedgeService = ReturnType<typeof createHedgeService>;

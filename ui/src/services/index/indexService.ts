@@ -109,5 +109,3 @@ function parseFixing(raw: Wire): Fixing | null {
   if (price === null || !date) return null;
   return { date, price, contributors: num(raw.contributors), isFinal: raw.status === 'final' };
 }
-
-export type IndexService = ReturnType<typeof createIndexService>;

@@ -21,5 +21,3 @@ export function createQuotesService(rpc: RpcClient) {
     },
   };
 }
-
-export type QuotesService = ReturnType<typeof createQuotesService>;

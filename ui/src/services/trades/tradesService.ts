@@ -100,5 +100,3 @@ function parseTrade(raw: Wire, instrument: Instrument): Trade | null {
     timestampMs,
   };
 }
-
-export type TradesService = ReturnType<typeof createTradesService>;

@@ -53,10 +53,6 @@ final class ExchangeService implements ClusteredService {
     private volatile long idleEventSequence;
     private volatile boolean leads;
 
-    ExchangeService(EventOutput output, Consumer<Throwable> onFailure) {
-        this(output, onFailure, _ -> {});
-    }
-
     /** @param onTimerSet takes the nanoseconds until the log's timer is due, {@link Long#MAX_VALUE} for never */
     ExchangeService(EventOutput output, Consumer<Throwable> onFailure, LongConsumer onTimerSet) {
         this.onTimerSet = onTimerSet;

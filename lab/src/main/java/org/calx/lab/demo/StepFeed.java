@@ -33,11 +33,6 @@ final class StepFeed {
         this.listener = listener;
     }
 
-    /** Whether nothing is left that the venue would accept. */
-    boolean isDone() {
-        return sent.isEmpty() && (rejection != RejectReason.NONE || due.get().isEmpty());
-    }
-
     /** @return work done */
     int doWork(long nowNs) {
         if (!sent.isEmpty()) {

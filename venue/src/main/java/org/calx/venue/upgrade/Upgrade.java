@@ -95,17 +95,6 @@ public final class Upgrade implements AutoCloseable {
         }
     }
 
-    /**
-     * Takes every step.
-     *
-     * @param backup a new file
-     * @param isForced replaces the processes even if they are of this build
-     * @param activates false keeps the protocol version, and with it the way back
-     */
-    public void run(Path backup, boolean isForced, boolean activates) {
-        run(backup, isForced, activates, () -> {});
-    }
-
     /** Only replaces the running processes, since another host has made the backup and the trial. */
     public void follow() {
         Launch old = Launch.running(folder)
@@ -113,7 +102,14 @@ public final class Upgrade implements AutoCloseable {
         new Takeover(folder, report).run(old, Launch.ofThisBuild(folder, mainClass));
     }
 
-    /** The same as {@link #run(Path, boolean, boolean)}. @param otherHosts upgrades those, before the protocol version is activated */
+    /**
+     * Takes every step.
+     *
+     * @param backup a new file
+     * @param isForced replaces the processes even if they are of this build
+     * @param activates false keeps the protocol version, and with it the way back
+     * @param otherHosts upgrades the other hosts, before the protocol version is activated
+     */
     public void run(Path backup, boolean isForced, boolean activates, Runnable otherHosts) {
         Optional<Launch> old = Launch.running(folder);
         Launch next = Launch.ofThisBuild(folder, mainClass);

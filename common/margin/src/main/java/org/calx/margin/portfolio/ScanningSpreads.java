@@ -76,8 +76,4 @@ final class ScanningSpreads {
     long scanRisk(int spread) {
         return scanRisks[spread];
     }
-
-    int count() {
-        return spreads.count();
-    }
 }

@@ -26,15 +26,6 @@ public final class FirmPrices {
                 : instrument.curveMark().referenceMicros();
     }
 
-    /** The same for the last settlement price. Before the first, it is the curve's mark. */
-    public static long settlementMicros(InstrumentView instrument) {
-        if (!instrument.isSettled() && instrument.curveMark() != null) {
-            return markMicros(instrument);
-        }
-        CurvePrice evidence = instrument.settlementEvidence(instrument.settledDay());
-        return isFirm(evidence) ? instrument.lastSettlementMicros() : evidence.referenceMicros();
-    }
-
     private static boolean isFirm(CurvePrice price) {
         return price == null || price.status() == PriceStatus.FIRM;
     }

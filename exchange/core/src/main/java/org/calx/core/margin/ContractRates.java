@@ -6,7 +6,6 @@ import org.calx.core.reference.Instruments;
 import org.calx.core.reference.Products;
 import org.calx.core.reference.RiskArrays;
 import org.calx.core.reference.Spreads;
-import org.calx.margin.ProductCharges;
 import org.calx.margin.ScanningRisk;
 import org.calx.model.Currency;
 import org.calx.model.PolicyKind;
@@ -45,10 +44,6 @@ public final class ContractRates {
 
     Rating rating(int accountId) {
         return accounts.risk(accountId).rating();
-    }
-
-    ProductCharges charges(int instrumentId) {
-        return products.charges(instruments.productId(instrumentId));
     }
 
     /** The currency of its product. */

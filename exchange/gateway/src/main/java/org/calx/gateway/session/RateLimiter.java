@@ -16,8 +16,6 @@ import org.calx.gateway.rpc.RpcException;
  * how long not.
  */
 public final class RateLimiter {
-    static final int MAX_CALLERS = Callers.MOST;
-
     /** Longest pause between two requests of a caller above its rate, milliseconds. */
     static final long MAX_PAUSE_MS = 256;
 

@@ -2,7 +2,6 @@ package org.calx.grid.state.parts;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.internal.Needing;
 import org.calx.grid.api.internal.Quoted;
@@ -10,7 +9,6 @@ import org.calx.grid.state.Commission;
 import org.calx.grid.state.DefaultImages;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Settings;
-import org.calx.service.Vat;
 import org.calx.service.internal.tax.TaxRules;
 
 /** A read-only view of what the operator has configured. The values are public fields of {@link Grid}, and are set after its construction. */
@@ -31,11 +29,6 @@ public final class MarketPolicy {
     /** Returns the timeouts, fees and currency. */
     public Settings settings() {
         return grid.settings;
-    }
-
-    /** Returns the tax that prices include. */
-    public Optional<Vat> vat() {
-        return grid.vat;
     }
 
     /** Returns who pays which rate of tax. */
