@@ -50,6 +50,8 @@ jobs:
       - name: Prepare the container
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
+          # Ubuntu's kernel otherwise denies tenants their user namespaces, and the sandbox's tests would be skipped.
+          echo 0 >/proc/sys/kernel/apparmor_restrict_unprivileged_userns
           apt-get update
           apt-get install -y --no-install-recommends libxml2-utils maven python3-venv
       - name: Test
