@@ -34,11 +34,11 @@ import org.calx.provider.agent.RunningAgent;
 import org.calx.provider.agent.Site;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.Measurement;
-import org.calx.service.method.ApiJson;
 import org.calx.service.method.NoParams;
 import org.calx.testkit.process.LocalRegistry;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.InProcessVenue;
+import org.calx.testkit.venue.InProcessVenue.Customer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -98,17 +98,8 @@ abstract class RentedCoreTestBase {
     }
 
     static HttpRpc account(String name) {
-        int account = ApiJson.MAPPER
-                .readTree(venue.operate("account", "open", "--name", name, "--json"))
-                .path("account")
-                .asInt();
-        venue.operate("deposit", "--account", account, "--amount", 1_000);
-        JsonNode key = ApiJson.MAPPER.readTree(
-                venue.operate("key", "create", "--account", account, "--scopes", "read,trade,provider", "--json"));
-        HttpRpc client = new HttpRpc(
-                venue.url(),
-                key.path("client_id").asString(),
-                key.path("client_secret").asString());
+        Customer customer = venue.openAccount(name, 1_000, "read,trade,provider");
+        HttpRpc client = new HttpRpc(venue.url(), customer.clientId(), customer.clientSecret());
         Poll.slowlyUntil(
                 "the key works",
                 () -> succeeds(() -> client.list("private/calx.get_holds", new NoParams(), JsonNode.class)));

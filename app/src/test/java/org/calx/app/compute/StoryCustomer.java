@@ -9,11 +9,11 @@ import java.util.Map;
 import org.calx.grid.client.HttpRpc;
 import org.calx.grid.client.RpcException;
 import org.calx.provider.Disk;
-import org.calx.service.method.ApiJson;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
 import org.calx.testkit.venue.InProcessVenue;
+import org.calx.testkit.venue.InProcessVenue.Customer;
 import tools.jackson.databind.JsonNode;
 
 /** A new account with a home folder, from which it uses the command line and the API. */
@@ -27,14 +27,10 @@ final class StoryCustomer implements AutoCloseable {
     StoryCustomer(InProcessVenue venue, String name) {
         this.venue = venue;
         home = Disk.folder(venue.folder().resolveSibling(name), "rwxr-xr-x");
-        accountId = ApiJson.MAPPER
-                .readTree(venue.operate("account", "open", "--name", name, "--json"))
-                .get("account")
-                .asInt();
-        JsonNode key = ApiJson.MAPPER.readTree(
-                venue.operate("key", "create", "--account", accountId, "--scopes", "read,trade,provider", "--json"));
-        String id = key.get("client_id").asString();
-        String secret = key.get("client_secret").asString();
+        Customer customer = venue.openAccount(name, 0, "read,trade,provider");
+        accountId = customer.accountId();
+        String id = customer.clientId();
+        String secret = customer.clientSecret();
         environment = Map.of("CALX_URL", venue.url(), "CLIENT_ID", id, "CLIENT_SECRET", secret);
         venue.awaitDueWork();
         rpc = new HttpRpc(venue.url(), id, secret);

@@ -17,6 +17,7 @@ import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.Calx;
 import org.calx.testkit.venue.InProcessVenue;
+import org.calx.testkit.venue.InProcessVenue.Customer;
 import org.calx.venue.ServiceClient;
 import org.calx.venue.VenueFolder;
 import org.junit.jupiter.api.AfterEach;
@@ -72,14 +73,8 @@ class ProblemsTest {
 
     /** The store comes to disagree with the exchange about a reward. */
     private void payMoreThanIsHeld(InProcessVenue venue) {
-        int account = json(venue.operate("account", "open", "--name", "patron", "--json"))
-                .path("account")
-                .asInt();
-        venue.operate("deposit", "--account", account, "--amount", 100);
-        JsonNode key =
-                json(venue.operate("key", "create", "--account", account, "--scopes", "read,trade,withdraw", "--json"));
-        String login = "patron " + key.path("client_id").asString() + " "
-                + key.path("client_secret").asString();
+        Customer patron = venue.openAccount("patron", 100, "read,trade,withdraw");
+        String login = "patron " + patron.clientId() + " " + patron.clientSecret();
         try (Api api = new Api(venue.url(), login);
                 Store store = Store.open(config("rewards"), "store", "rewards")) {
             String allow = "private/calx.set_allowance?currency=USD&amount=100&agent_id="
@@ -90,7 +85,7 @@ class ProblemsTest {
                             .at("/result/state")
                             .asString("")));
             store.transact(sql -> sql.update("UPDATE reward SET body = REPLACE(body, '25', '90')"));
-            api.result("private/rewards.award?id=1&to_account=" + account);
+            api.result("private/rewards.award?id=1&to_account=" + patron.accountId());
         }
     }
 

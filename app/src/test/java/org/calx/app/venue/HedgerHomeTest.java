@@ -14,6 +14,7 @@ import org.calx.testkit.process.Poll;
 import org.calx.testkit.service.MailServer;
 import org.calx.testkit.venue.Calx;
 import org.calx.testkit.venue.InProcessVenue;
+import org.calx.testkit.venue.InProcessVenue.Customer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -102,13 +103,7 @@ class HedgerHomeTest {
     }
 
     private static HttpRpc customer(InProcessVenue venue, int account) {
-        venue.operate("account", "open", "--name", "customer" + account);
-        venue.operate("deposit", "--account", account, "--amount", 10_000, "--currency", "USD");
-        JsonNode key = ApiJson.MAPPER.readTree(
-                venue.operate("key", "create", "--account", account, "--scopes", "read,trade,manage", "--json"));
-        return new HttpRpc(
-                venue.url(),
-                key.get("client_id").asString(),
-                key.get("client_secret").asString());
+        Customer customer = venue.openAccount("customer" + account, 10_000, "read,trade,manage");
+        return new HttpRpc(venue.url(), customer.clientId(), customer.clientSecret());
     }
 }

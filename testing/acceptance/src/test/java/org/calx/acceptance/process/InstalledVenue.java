@@ -2,10 +2,7 @@ package org.calx.acceptance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
-import org.calx.app.Main;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.HttpRpc;
 import org.calx.report.Ports;
@@ -21,6 +17,7 @@ import org.calx.testkit.client.Api;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.Running;
+import org.calx.testkit.venue.Calx;
 import org.calx.venue.VenuePorts;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -110,17 +107,8 @@ final class InstalledVenue implements AutoCloseable {
     }
 
     Outcome run(String line) {
-        PrintStream out = System.out;
-        PrintStream err = System.err;
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        try {
-            System.setOut(new PrintStream(text, true, StandardCharsets.UTF_8));
-            System.setErr(System.out);
-            return new Outcome(Main.execute(arguments(line)), text.toString(StandardCharsets.UTF_8));
-        } finally {
-            System.setOut(out);
-            System.setErr(err);
-        }
+        Calx.Result result = Calx.run((Object[]) arguments(line));
+        return new Outcome(result.exitCode(), result.out() + result.err());
     }
 
     private String[] arguments(String line) {

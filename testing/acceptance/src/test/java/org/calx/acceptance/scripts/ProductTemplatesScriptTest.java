@@ -26,6 +26,7 @@ import org.calx.testkit.process.Script;
 import org.calx.testkit.process.ToolCache;
 import org.calx.testkit.venue.Calx;
 import org.calx.testkit.venue.InProcessVenue;
+import org.calx.testkit.venue.InProcessVenue.Customer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,14 +102,8 @@ class ProductTemplatesScriptTest {
     }
 
     private static HttpRpc customer(InProcessVenue venue, int accountId) {
-        venue.operate("account", "open", "--name", "customer-" + accountId);
-        venue.operate("deposit", "--account", accountId, "--amount", 50_000, "--currency", "USD");
-        JsonNode key = ApiJson.MAPPER.readTree(
-                venue.operate("key", "create", "--account", accountId, "--scopes", "read,trade", "--json"));
-        return new HttpRpc(
-                venue.url(),
-                key.get("client_id").asString(),
-                key.get("client_secret").asString());
+        Customer customer = venue.openAccount("customer-" + accountId, 50_000, "read,trade");
+        return new HttpRpc(venue.url(), customer.clientId(), customer.clientSecret());
     }
 
     private static BigDecimal trade(HttpRpc buyer, HttpRpc seller, String product) {

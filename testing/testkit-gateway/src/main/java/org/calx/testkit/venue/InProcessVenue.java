@@ -12,6 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.app.InProcess;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 /** A venue of {@code calx init} and {@code calx up} in this JVM: the product's own assembly, with every service by default. */
 public final class InProcessVenue implements AutoCloseable {
@@ -88,6 +90,30 @@ public final class InProcessVenue implements AutoCloseable {
     public String operate(Object... arguments) {
         Object[] words = join(join(new Object[] {"operate"}, arguments), "--dir", folder);
         return Calx.outputOf(Calx.launch(words), words);
+    }
+
+    /** An account that one test has to itself, and its API key. */
+    public record Customer(int accountId, String clientId, String clientSecret) {}
+
+    /**
+     * Opens an account with an API key.
+     *
+     * @param depositUsd its cash, which may be 0
+     * @param scopes of the key, separated by commas
+     */
+    public Customer openAccount(String name, long depositUsd, String scopes) {
+        JsonMapper json = JsonMapper.shared();
+        int accountId = json.readTree(operate("account", "open", "--name", name, "--json"))
+                .get("account")
+                .asInt();
+        if (depositUsd > 0) {
+            operate("deposit", "--account", accountId, "--amount", depositUsd, "--currency", "USD");
+        }
+        JsonNode key = json.readTree(operate("key", "create", "--account", accountId, "--scopes", scopes, "--json"));
+        return new Customer(
+                accountId,
+                key.get("client_id").asString(),
+                key.get("client_secret").asString());
     }
 
     /** Moves the virtual clock forward, where it stands again, and waits as {@link #awaitDueWork} does. */
