@@ -1,6 +1,7 @@
 """The process in which the maker runs a Python strategy. Each line of JSON on its input gets one line in reply."""
 
 import importlib
+import inspect
 import json
 import math
 import os
@@ -43,9 +44,22 @@ def load(path: str, parameters: dict[str, str]) -> Strategy:
     leaves = [each for each in classes if not each.__subclasses__()]
     if len(leaves) != 1:
         raise ValueError(f"the file must define one subclass of calx.strategy.Strategy, not {len(leaves)}")
-    for name, text in parameters.items():
-        setattr(leaves[0], name, parameter(name, text, getattr(leaves[0], name, None)))
-    return leaves[0]()
+    if leaves[0].quote is Strategy.quote:
+        raise TypeError(f"{leaves[0].__name__} must define quote(self, market)")
+    return create(leaves[0], parameters)
+
+
+def create(kind: type[Strategy], parameters: dict[str, str]) -> Strategy:
+    defaults = {name: getattr(kind, name, None) for name in parameters}
+    values = {name: parameter(name, text, defaults[name]) for name, text in parameters.items()}
+    for name, value in values.items():
+        setattr(kind, name, value)
+    # A dataclass has copied the defaults into its constructor.
+    strategy = kind(**{name: values[name] for name in inspect.signature(kind).parameters if name in values})
+    for name, value in values.items():
+        if getattr(strategy, name) == defaults[name] != value:
+            raise ValueError(f"__init__ overwrites the parameter {name}")
+    return strategy
 
 
 def parameter(name: str, text: str, default: object) -> object:
