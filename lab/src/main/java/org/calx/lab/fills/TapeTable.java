@@ -2,9 +2,9 @@ package org.calx.lab.fills;
 
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.calx.maker.internal.tape.TapeRow;
 import org.calx.model.Side;
@@ -18,7 +18,9 @@ final class TapeTable {
     private static final String SNAPSHOT = "is_snapshot";
 
     private final Tape tape;
-    private final Set<Tape.Listing> inSnapshot = new HashSet<>();
+
+    /** The time of the snapshot that each book is in. A file may have nothing but snapshots. */
+    private final Map<Tape.Listing, Long> snapshotNs = new HashMap<>();
 
     private TapeTable(Tape tape) {
         this.tape = tape;
@@ -76,8 +78,8 @@ final class TapeTable {
         }
         if (isLevel) {
             if (!row.table().truth(row.row(), row.table().place(SNAPSHOT))) {
-                inSnapshot.remove(listing);
-            } else if (inSnapshot.add(listing)) {
+                snapshotNs.remove(listing);
+            } else if (!Long.valueOf(timeNs).equals(snapshotNs.put(listing, timeNs))) {
                 tape.events.add(new Tape.Event(timeNs, Tape.Kind.CLEAR, listing, null, 0, 0));
             }
             tape.events.add(new Tape.Event(timeNs, Tape.Kind.LEVEL, listing, row.side(), price, size));
