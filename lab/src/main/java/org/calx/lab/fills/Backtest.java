@@ -91,9 +91,10 @@ public record Backtest(
         result.assumptions.add(session.model().statement());
         result.assumptions.add(delay.statement());
 
-        BacktestAccount account = new BacktestAccount(result, fees, session.moneyScale());
+        MakerSettings settings = Parameters.read(texts);
+        BacktestAccount account = new BacktestAccount(result, fees, session.moneyScale(), settings.tactics().futures().isOn());
         FillReplay replay = new FillReplay(session.model(), delay, changes, runner, account);
-        replay.start(Parameters.read(texts), chosen.rules());
+        replay.start(settings, chosen.rules());
         replay.protect(chosen.protection());
         session.play(replay);
         replay.finish();

@@ -47,6 +47,7 @@ final class BacktestAccount {
     private final BacktestResult result;
     private final Fees fees;
     private final BigDecimal moneyScale;
+    private final boolean quotesFutures;
     private final long earlierPnlMicros;
     private final InstrumentNames names = new InstrumentNames();
     private final Int2ObjectHashMap<Position> positions = new Int2ObjectHashMap<>();
@@ -61,7 +62,11 @@ final class BacktestAccount {
     private long feesMicros;
     private boolean hasNewFills;
 
-    BacktestAccount(BacktestResult result, Fees fees, BigDecimal moneyScale) {
+    /** What today's fills have gained against the mark of their time. */
+    private long edgeMicros;
+
+    BacktestAccount(BacktestResult result, Fees fees, BigDecimal moneyScale, boolean quotesFutures) {
+        this.quotesFutures = quotesFutures;
         this.result = result;
         this.fees = fees;
         this.moneyScale = moneyScale;
@@ -144,6 +149,7 @@ final class BacktestAccount {
                 role,
                 isQuote ? fees.maker() : fees.taker());
         fills.add(new Unmarked(fill, position));
+        edgeMicros += valueMicros(position, signedLots, position.markMicros - fill.priceMicros());
         hasNewFills = true;
     }
 
@@ -225,6 +231,13 @@ final class BacktestAccount {
     }
 
     private void addDay(DayProfit day) {
+        if (quotesFutures) {
+            // The maker explains its P&L at the middle of the book, which its own quotes move. Marks leave no rest.
+            long deltaMicros = day.totalMicros() - day.feesMicros() - edgeMicros;
+            result.addDay(day.businessDay(), day.totalMicros(), 0, edgeMicros, deltaMicros, 0, 0, 0, day.feesMicros());
+            edgeMicros = 0;
+            return;
+        }
         result.addDay(
                 day.businessDay(),
                 day.totalMicros(),

@@ -125,6 +125,40 @@ class PublicHistoryTest {
         assertThat(run(levels, TRADES + "09:00:02,98,7,sell").tradedLots()).isEqualTo(2);
     }
 
+    /** One lot is bought at 98. The middle is then 101, unless the first snapshot's offer at 102 stays. */
+    @Test
+    void aSnapshotReplacesTheSnapshotBeforeIt() throws IOException {
+        String levels = """
+                time,is_snapshot,side,price,amount
+                09:00:00,true,bid,98,6
+                09:00:00,true,ask,102,6
+                09:00:03,true,bid,98,6
+                09:00:03,true,ask,104,6
+                """;
+        assertThat(run(levels, TRADES + "09:00:02,97,1,sell").pnlMicros()).isEqualTo(3_000_000);
+    }
+
+    /** The file has no snapshot, and never removes the bid at 98, which the offer at 96 crosses. */
+    @Test
+    void aCrossedLevelIsOutOfDate() throws IOException {
+        String levels = """
+                time,is_snapshot,side,price,amount
+                09:00:00,false,bid,98,6
+                09:00:00,false,bid,94,6
+                09:00:00,false,ask,102,6
+                09:00:01,false,ask,96,1
+                """;
+        assertThat(run(levels, TRADES + "09:00:02,95,1,buy").pnlMicros()).isEqualTo(-3_000_000);
+    }
+
+    @Test
+    void eachTradeFillsItsOwnSizeOnItsOwnSide() throws IOException {
+        String trades = "09:00:01,97,0.5,sell\n09:00:01,97,0.5,sell\n09:00:02,98,9,buy\n09:00:03,103,1.25,buy\n";
+        assertThat(run(QUOTES, TRADES + trades).fills)
+                .extracting(BacktestResult.Fill::lots)
+                .containsExactly(2L, 2L, -5L);
+    }
+
     @Test
     void neitherTheOrderOfRowsNorAnotherInstrumentChangesAFill() throws IOException {
         String trades = "time,symbol,price,amount\n09:00:01,X,97,3\n09:00:00,X,100,1\n09:00:02,X,99,1\n";
@@ -139,6 +173,13 @@ class PublicHistoryTest {
         fees = Fees.parse("-10bp,0");
         BacktestResult result = run(TRADES + "09:00:00,100,1,buy\n09:00:01,97,3,sell");
         assertThat(result.maxDrawdownMicros()).isEqualTo(3_000_000 - 294_000).isEqualTo(-result.pnlMicros());
+    }
+
+    /** Three lots are bought at 98 with a mark of 100, which falls to 97. */
+    @Test
+    void edgeAndDeltaExplainAFuturesProfit() throws IOException {
+        BacktestResult result = run(TRADES + "09:00:00,100,1,buy\n09:00:01,97,3,sell");
+        assertThat(result.days.firstEntry().getValue()).containsExactly(0, 6_000_000, -9_000_000, 0, 0, 0, 0, 0);
     }
 
     @Test
