@@ -1,10 +1,9 @@
 package org.calx.maker;
 
 import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.calx.annotation.Internal;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
@@ -16,18 +15,18 @@ import org.jspecify.annotations.NullMarked;
 public final class InstrumentNames {
     private static final int MICRO_DIGITS = 6;
 
-    private final Map<Integer, String> names = new HashMap<>();
+    private final Int2ObjectHashMap<String> names = new Int2ObjectHashMap<>();
     private final Set<String> used = new HashSet<>();
 
     /** Returns a future's name, such as {@code H100-2027-01-29}. */
     public String of(Month month) {
         return names.computeIfAbsent(
-                month.instrumentId(), id -> distinct(month.expiry().name(), id));
+                month.instrumentId(), (int id) -> distinct(month.expiry().name(), id));
     }
 
     /** Returns an option's name, such as {@code H100-2027-01-29-2.5-C}. */
     public String of(Month month, Option option) {
-        return names.computeIfAbsent(option.instrumentId(), id -> {
+        return names.computeIfAbsent(option.instrumentId(), (int id) -> {
             String strike = BigDecimal.valueOf(option.strikeMicros(), MICRO_DIGITS)
                     .stripTrailingZeros()
                     .toPlainString();

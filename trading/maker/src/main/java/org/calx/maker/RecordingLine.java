@@ -2,6 +2,9 @@ package org.calx.maker;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -20,6 +23,14 @@ final class RecordingLine {
     private static final char UNREADABLE = 0xFFFD;
 
     private static final byte[] TRUE = bytes("true");
+
+    /** Reads eight bytes at once, the first into the lowest bits. */
+    private static final VarHandle EIGHT = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+    /** Times a byte, it gives eight of that byte. */
+    private static final long EACH = 0x0101010101010101L;
+
+    private static final long EIGHT_DIGITS = 100_000_000;
 
     private final InputStream file;
     private byte[] bytes = new byte[FIRST_BYTES];
@@ -61,6 +72,13 @@ final class RecordingLine {
 
     private int feedFrom(int from) {
         int feed = from;
+        for (; feed + Long.BYTES <= filled; feed += Long.BYTES) {
+            long zeroAtFeed = (long) EIGHT.get(bytes, feed) ^ EACH * '\n';
+            long found = (zeroAtFeed - EACH) & ~zeroAtFeed & EACH * 0x80;
+            if (found != 0) {
+                return feed + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+            }
+        }
         while (feed < filled && bytes[feed] != '\n') {
             feed++;
         }
@@ -163,6 +181,10 @@ final class RecordingLine {
         int from = isNegative ? at + 1 : at;
         int to = from;
         long value = 0;
+        for (long eight = eightDigits(to); eight >= 0; eight = eightDigits(to)) {
+            value = EIGHT_DIGITS * value + eight;
+            to += Long.BYTES;
+        }
         while (to < end && bytes[to] >= '0' && bytes[to] <= '9') {
             value = 10 * value + (bytes[to++] - '0');
         }
@@ -174,6 +196,20 @@ final class RecordingLine {
         }
         at = to + 1;
         return signed;
+    }
+
+    /** Returns the value of the eight digits at a place, or -1 if there are fewer. Times are most of a recording. */
+    private long eightDigits(int from) {
+        if (from + Long.BYTES > end) {
+            return -1;
+        }
+        long digits = (long) EIGHT.get(bytes, from) ^ EACH * '0';
+        if (((digits | digits + EACH * 6) & EACH * 0xF0) != 0) {
+            return -1;
+        }
+        long pairs = (10 * digits + (digits >>> 8)) & 0x00FF00FF00FF00FFL;
+        long fours = (100 * pairs + (pairs >>> 16)) & 0x0000FFFF0000FFFFL;
+        return (10_000 * fours + (fours >>> 32)) & 0xFFFFFFFFL;
     }
 
     /** The next word as a number of 32 bits. */
