@@ -9,7 +9,7 @@ import signal
 import sys
 import traceback
 import types
-from collections.abc import Generator
+from collections.abc import Callable, Generator
 from pathlib import Path
 from typing import Any
 
@@ -49,7 +49,7 @@ def load(path: str, parameters: dict[str, str]) -> Strategy:
     return create(leaves[0], parameters)
 
 
-def create(kind: type[Strategy], parameters: dict[str, str]) -> Strategy:
+def create(kind: Callable[..., Strategy], parameters: dict[str, str]) -> Strategy:
     defaults = {name: getattr(kind, name, None) for name in parameters}
     values = {name: parameter(name, text, defaults[name]) for name, text in parameters.items()}
     for name, value in values.items():
