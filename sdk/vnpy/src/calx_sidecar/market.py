@@ -60,10 +60,10 @@ def contract_fields(contract: ContractData, this_year: int) -> dict[str, Any]:
 
 
 def tick_fields(tick: TickData) -> dict[str, Any]:
-    """vn.py has no fields for a mark or a halt. A gateway may put them into `extra`, as Calx's does."""
+    """vn.py has no fields for a mark, a halt or an average. A gateway may put them into `extra`, as Calx's does."""
     extra = tick.extra or {}
     time_ms = timestamp_ms(tick.datetime) + extra.get("calendar_shift_ms", 0)
-    return {
+    fields = {
         "symbol": tick.symbol,
         # CTP's gateway gives Dalian's ticks today's date, also last night's, which a morning's login brings.
         "time": time_ms if has_venue_state(tick) else min(time_ms, timestamp_ms(datetime.now(timezone.utc))),
@@ -75,6 +75,9 @@ def tick_fields(tick: TickData) -> dict[str, Any]:
         "volume": micros(tick.volume) // MICROS,
         "open": bool(extra.get("is_open", True)),
     }
+    if "variance_years" in extra:
+        fields |= {"fixed": micros(extra.get("fixed_part")), "variance": float(extra["variance_years"])}
+    return fields
 
 
 def has_venue_state(tick: TickData) -> bool:

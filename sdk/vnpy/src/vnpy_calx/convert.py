@@ -113,6 +113,7 @@ def tick(gateway: str, ticker: Json, book: Json, exchange: Exchange = EXCHANGE) 
         pre_close=float(ticker["settlement_price"] or 0),
     )
     data.extra = {"mark_price": float(ticker["mark_price"]), "is_open": ticker["state"] == "open"}
+    data.extra |= {name: float(ticker[name]) for name in ("fixed_part", "variance_years") if name in ticker}
     for side in ("bid", "ask"):
         for level, (price, lots) in enumerate(book[side + "s"][:_LEVELS], start=1):
             setattr(data, f"{side}_price_{level}", float(price))

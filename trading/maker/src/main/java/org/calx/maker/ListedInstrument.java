@@ -53,4 +53,10 @@ public interface ListedInstrument {
     default OptionalDouble varianceYears() {
         return OptionalDouble.empty();
     }
+
+    /** What the fixed days add to the average that it settles on, in micros per unit; 0 if the venue states none. */
+    @Internal
+    default long fixedMicros() {
+        return 0;
+    }
 }

@@ -2,7 +2,9 @@ package org.calx.maker;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
@@ -30,18 +32,30 @@ public final class ListedMonths {
 
     /** The months that have a mark and options, the nearest first. @param nowMs the venue's time */
     public List<Month> at(long nowMs, Collection<? extends ListedInstrument> listed) {
-        return futures(nowMs, listed)
+        List<Month> months = futures(nowMs, listed)
                 .map(future -> month(nowMs, future, listed))
                 .filter(month -> !month.options().isEmpty())
                 .toList();
+        return withFixedParts(months, listed);
     }
 
     /** Returns the futures that have a mark, the nearest first, with own quotes and without options. */
     public List<Month> futuresAt(long nowMs, Collection<? extends ListedInstrument> listed) {
-        return futures(nowMs, listed)
+        List<Month> months = futures(nowMs, listed)
                 .map(future -> month(nowMs, future, List.of())
                         .withQuotes(orders.quoted(future.id(), Side.BUY), orders.quoted(future.id(), Side.SELL)))
                 .toList();
+        return withFixedParts(months, listed);
+    }
+
+    private static List<Month> withFixedParts(List<Month> months, Collection<? extends ListedInstrument> listed) {
+        Map<Integer, Anchor> anchors = new HashMap<>();
+        for (ListedInstrument each : listed) {
+            if (!each.isOption()) {
+                anchors.put(each.id(), new Anchor(0, Anchor.NONE.cashLots(), 0, each.fixedMicros()));
+            }
+        }
+        return new AnchoredMonths(months, anchors);
     }
 
     /**
@@ -58,11 +72,16 @@ public final class ListedMonths {
         return CashSizes.anchor(months, fundsMicros - heldMicros, lotMicros, indexMicros);
     }
 
-    /** Adds the latest fixings and the fixed parts of the averages to the result of {@link #anchor}. */
+    /** Adds the latest fixings too. The months come from {@link #at} or {@link #futuresAt}, and keep their fixed parts. */
     @Internal
-    public static List<Month> withFixings(
-            List<Month> anchored, ToLongFunction<Month> fixingMicros, ToLongFunction<Month> fixedMicros) {
-        return ((AnchoredMonths) anchored).withFixings(fixingMicros, fixedMicros);
+    public static List<Month> anchor(
+            List<Month> months,
+            long fundsMicros,
+            ToLongFunction<Month> indexMicros,
+            ToLongFunction<Month> fixingMicros) {
+        AnchoredMonths listed = (AnchoredMonths) months;
+        return ((AnchoredMonths) anchor(months, fundsMicros, indexMicros))
+                .withFixings(fixingMicros, month -> listed.anchor(month).fixedMicros());
     }
 
     /** The net lots that lose after a large rise or fall, whichever are more. */

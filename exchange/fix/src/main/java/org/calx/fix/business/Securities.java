@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -21,6 +22,7 @@ import org.calx.support.fix.InstrumentFields;
 import org.calx.view.Changes;
 import org.calx.view.InstrumentView;
 import org.calx.view.MarketView;
+import org.calx.view.OptionFigures;
 
 /** SecurityListRequest, and SecurityStatusRequest with its subscriptions. */
 final class Securities {
@@ -29,14 +31,16 @@ final class Securities {
     private static final int TRADING = 17;
     private static final int CLOSED = 18;
     private static final int AUCTION = 21;
+    private static final OptionFigures FIGURES = OptionFigures.find();
 
     private final Desk desk;
     private final Map<InstrumentView, Watch> watches = new HashMap<>();
 
-    /** The subscribers to an instrument with their request ids, and the status that they were last sent. */
+    /** The subscribers to an instrument with their request ids, and the status and terms that they were last sent. */
     private static final class Watch {
         final Map<FixSession, String> subscribers = new LinkedHashMap<>();
         int status;
+        String terms = "";
     }
 
     Securities(Desk desk) {
@@ -144,6 +148,7 @@ final class Securities {
             Watch watch = watches.computeIfAbsent(instrument, _ -> new Watch());
             watch.subscribers.put(request.session(), requestId);
             watch.status = status(instrument);
+            watch.terms = terms(instrument);
         }
         send(request.session(), requestId, instrument, false);
     }
@@ -156,31 +161,51 @@ final class Securities {
         return instrument.isCall() ? AUCTION : instrument.isOpen() ? TRADING : HALTED;
     }
 
+    /** FIX has no fields for the terms of an average. */
+    private static String terms(InstrumentView instrument) {
+        return FIGURES.averaging(instrument)
+                .map(terms -> String.format(
+                        Locale.ROOT,
+                        "fixed-part=%s variance-years=%.9f",
+                        Reply.decimal(terms.fixedMicros()),
+                        terms.varianceYears()))
+                .orElse("");
+    }
+
     private static void send(FixSession to, String requestId, InstrumentView instrument, boolean isUnsolicited) {
         to.send(to.reply("f")
                 .set(Tag.SECURITY_STATUS_REQ_ID, requestId)
                 .set(Tag.SYMBOL, instrument.spec.symbol())
                 .set(Tag.SECURITY_TRADING_STATUS, status(instrument))
-                .set(Tag.UNSOLICITED_INDICATOR, isUnsolicited));
+                .set(Tag.UNSOLICITED_INDICATOR, isUnsolicited)
+                .set(Tag.TEXT, terms(instrument)));
     }
 
     void onChanges(Changes changes) {
         if (watches.isEmpty()) {
             return;
         }
-        if (changes.venue() || !changes.products().isEmpty()) {
-            List.copyOf(watches.keySet()).forEach(this::update);
+        if (changes.venue()
+                || !changes.products().isEmpty()
+                || !changes.fixings().isEmpty()) {
+            List.copyOf(watches.keySet()).forEach(instrument -> update(instrument, true));
         }
         for (InstrumentView instrument : changes.instruments()) {
-            update(instrument);
-            instrument.spreads().forEach(this::update);
+            update(instrument, false);
+            instrument.spreads().forEach(spread -> update(spread, false));
         }
     }
 
-    private void update(InstrumentView instrument) {
+    /** Terms change only with a fixing or the business date, and are too dear to compute for each order. */
+    private void update(InstrumentView instrument, boolean mayHaveNewTerms) {
         Watch watch = instrument.isExpired() ? watches.remove(instrument) : watches.get(instrument);
-        if (watch != null && watch.status != status(instrument)) {
+        if (watch == null) {
+            return;
+        }
+        String terms = mayHaveNewTerms ? terms(instrument) : watch.terms;
+        if (watch.status != status(instrument) || !terms.equals(watch.terms)) {
             watch.status = status(instrument);
+            watch.terms = terms;
             watch.subscribers.forEach((session, requestId) -> send(session, requestId, instrument, true));
         }
     }

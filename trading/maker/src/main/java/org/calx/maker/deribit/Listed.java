@@ -92,6 +92,11 @@ final class Listed implements ListedInstrument {
         return lastTicker == null ? OptionalDouble.empty() : lastTicker.varianceYears();
     }
 
+    @Override
+    public long fixedMicros() {
+        return lastTicker == null ? 0 : lastTicker.fixedMicros();
+    }
+
     /** Deribit may name a synthetic future here, so only Calx's name counts. */
     @Override
     public String underlying() {

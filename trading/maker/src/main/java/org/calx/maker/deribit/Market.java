@@ -310,11 +310,11 @@ final class Market {
     }
 
     private List<Picture.Month> anchor(List<Picture.Month> seen) {
-        return ListedMonths.withFixings(
-                ListedMonths.anchor(
-                        seen, fundsMicros, month -> byId(month.instrumentId()).indexMicros(nowMs())),
-                month -> byId(month.instrumentId()).ticker().fixingMicros(),
-                month -> byId(month.instrumentId()).ticker().fixedMicros());
+        return ListedMonths.anchor(
+                seen,
+                fundsMicros,
+                month -> byId(month.instrumentId()).indexMicros(nowMs()),
+                month -> byId(month.instrumentId()).ticker().fixingMicros());
     }
 
     Vitals vitals(ReplyTimes replies) {

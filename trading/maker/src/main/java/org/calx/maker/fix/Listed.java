@@ -2,6 +2,7 @@ package org.calx.maker.fix;
 
 import java.math.BigDecimal;
 import java.util.Map;
+import java.util.OptionalDouble;
 import org.calx.connect.internal.LimitOrder;
 import org.calx.connect.internal.fix.Book;
 import org.calx.connect.internal.fix.Names;
@@ -148,6 +149,16 @@ final class Listed implements ListedInstrument {
     @Override
     public long bestLots(Side side) {
         return book.bestLots(side == Side.BUY);
+    }
+
+    @Override
+    public OptionalDouble varianceYears() {
+        return book.average().varianceYears();
+    }
+
+    @Override
+    public long fixedMicros() {
+        return book.average().fixedMicros();
     }
 
     @Override

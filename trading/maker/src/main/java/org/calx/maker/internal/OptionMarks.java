@@ -18,18 +18,21 @@ public final class OptionMarks {
      * @param nowMicros the future's price now
      */
     public static long move(ListedInstrument option, long priceMicros, long thenMicros, long nowMicros, long nowMs) {
-        double years = (option.expiryMs() - nowMs) / MS_A_YEAR;
-        long strike = option.strikeMicros();
-        if (thenMicros == nowMicros || years <= 0 || strike <= 0) {
+        double years = option.varianceYears().orElse(0);
+        years = years > 0 ? years : (option.expiryMs() - nowMs) / MS_A_YEAR;
+        if (thenMicros == nowMicros || years <= 0 || option.strikeMicros() <= 0) {
             return priceMicros;
         }
+        long fixedMicros = option.fixedMicros();
+        long strike = option.strikeMicros() - fixedMicros;
+        long forward = nowMicros - fixedMicros;
         OptionType type = option.isCall() ? OptionType.CALL : OptionType.PUT;
-        double volatility = ImpliedVolatility.black76(type, thenMicros, strike, years, priceMicros, 0)
+        double volatility = ImpliedVolatility.black76(type, thenMicros - fixedMicros, strike, years, priceMicros, 0)
                 .volatility();
         // A price without time value implies no volatility. A mark of 0 would mean none.
-        long intrinsic = option.isCall() ? nowMicros - strike : strike - nowMicros;
-        boolean hasTimeValue = volatility > 0 && Double.isFinite(volatility);
+        long intrinsic = option.isCall() ? forward - strike : strike - forward;
+        boolean hasTimeValue = volatility > 0 && Double.isFinite(volatility) && forward > 0;
         return Math.max(
-                1, hasTimeValue ? Math.round(Black76.price(type, nowMicros, strike, years, volatility, 0)) : intrinsic);
+                1, hasTimeValue ? Math.round(Black76.price(type, forward, strike, years, volatility, 0)) : intrinsic);
     }
 }

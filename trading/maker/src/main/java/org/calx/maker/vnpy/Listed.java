@@ -1,6 +1,8 @@
 package org.calx.maker.vnpy;
 
 import java.util.List;
+import java.util.OptionalDouble;
+import org.calx.connect.internal.AverageTerms;
 import org.calx.connect.internal.vnpy.Message.Contract;
 import org.calx.connect.internal.vnpy.Message.Level;
 import org.calx.connect.internal.vnpy.Message.Tick;
@@ -22,6 +24,7 @@ final class Listed implements ListedInstrument {
     private long tickMicros;
     private long expiryMs;
     private Tick tick;
+    private AverageTerms average = AverageTerms.NONE;
     private long markMicros;
     /** An option's last known price, and its future's at that time. */
     private long basisMicros;
@@ -52,6 +55,7 @@ final class Listed implements ListedInstrument {
     /** @param newTick null when the market data is lost */
     void setTick(Tick newTick) {
         tick = newTick;
+        average = newTick == null ? average : newTick.average();
     }
 
     /** Without a mark from the gateway, a future's is its last price, kept between its best bid and offer. */
@@ -127,6 +131,16 @@ final class Listed implements ListedInstrument {
         long step = contract.tickMicros();
         long micros = priceTicks * tickMicros;
         return step * (side == Side.BUY ? Math.floorDiv(micros, step) : Math.ceilDiv(micros, step));
+    }
+
+    @Override
+    public OptionalDouble varianceYears() {
+        return average.varianceYears();
+    }
+
+    @Override
+    public long fixedMicros() {
+        return average.fixedMicros();
     }
 
     @Override

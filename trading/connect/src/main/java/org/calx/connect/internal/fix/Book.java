@@ -2,9 +2,13 @@ package org.calx.connect.internal.fix;
 
 import java.math.BigDecimal;
 import java.util.NavigableMap;
+import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.calx.connect.fix.Fields;
 import org.calx.connect.fix.Tag;
+import org.calx.connect.internal.AverageTerms;
 
 /** An instrument's bids, offers, last prices and trading status, from full and incremental refreshes. */
 public final class Book {
@@ -27,6 +31,12 @@ public final class Book {
     private static final Set<String> INFORMATIVE =
             Set.of("5", "6", "7", "8", "9", "10", "12", "13", "14", "15", "16", "20");
 
+    /** In the Text of a SecurityStatus from Calx. */
+    private static final Pattern AVERAGE =
+            Pattern.compile("\\bfixed-part=(\\d{1,12}(?:\\.\\d{1,6})?) variance-years=(\\d{1,3}(?:\\.\\d+)?)(?!\\S)");
+
+    private static final int MICRO_DIGITS = 6;
+
     /** The request that feeds it, or empty. */
     String requestId = "";
 
@@ -41,6 +51,7 @@ public final class Book {
     private Price settlement = Price.NONE;
     private Price middle = Price.NONE;
     private Price trade = Price.NONE;
+    private AverageTerms average = AverageTerms.NONE;
 
     /** @param isFull whether it has all levels, and not only the best */
     public Book(Names names, BigDecimal tick, boolean isFull) {
@@ -69,6 +80,20 @@ public final class Book {
         String status = fields.text(Tag.SECURITY_TRADING_STATUS);
         if (!status.isEmpty() && !INFORMATIVE.contains(status)) {
             isOpen = OPEN.contains(status);
+        }
+    }
+
+    /** The terms of the last status that had any. */
+    public AverageTerms average() {
+        return average;
+    }
+
+    void setAverage(Fields status) {
+        Matcher terms = AVERAGE.matcher(status.text(Tag.TEXT));
+        if (terms.find()) {
+            average = new AverageTerms(
+                    new BigDecimal(terms.group(1)).movePointRight(MICRO_DIGITS).longValueExact(),
+                    OptionalDouble.of(Double.parseDouble(terms.group(2))));
         }
     }
 

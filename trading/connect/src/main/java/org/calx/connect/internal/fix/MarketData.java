@@ -149,6 +149,7 @@ public final class MarketData {
     void onStatus(Fields message) {
         if (byName.get(Names.of(message)) instanceof Book book) {
             book.setStatus(message);
+            book.setAverage(message);
         }
     }
 

@@ -1,6 +1,7 @@
 package org.calx.connect.internal.vnpy;
 
 import java.util.List;
+import org.calx.connect.internal.AverageTerms;
 
 /** A line from the sidecar. Prices and money are in millionths, with 0 for none, and times in milliseconds since 1970. */
 public sealed interface Message {
@@ -48,7 +49,8 @@ public sealed interface Message {
             long closeMicros,
             long markMicros,
             long volumeLots,
-            boolean isOpen)
+            boolean isOpen,
+            AverageTerms average)
             implements Message {}
 
     /** Market data is lost while orders still work. No contract has a market until its next tick. */

@@ -2,8 +2,10 @@ package org.calx.connect.internal.vnpy;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.calx.connect.internal.AverageTerms;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -83,7 +85,14 @@ final class MessageReader {
                 number("close"),
                 number("mark"),
                 number("volume"),
-                flag("open"));
+                flag("open"),
+                fields.has("variance") ? average() : AverageTerms.NONE);
+    }
+
+    private AverageTerms average() {
+        JsonNode years =
+                checked(fields.path("variance"), "variance", value -> value.isNumber() && value.asDouble() >= 0);
+        return new AverageTerms(number("fixed"), OptionalDouble.of(years.asDouble()));
     }
 
     private Message.Report report() {
