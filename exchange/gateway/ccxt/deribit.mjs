@@ -276,6 +276,17 @@ async function main() {
     check(candles.length > 0 && candles.at(-1)[5] >= 1, 'a candle with volume', candles);
     return `${candles.length} candles, close ${candles.at(-1)[4]}`;
   });
+  await step('fetchOHLCV in pages', async () => {
+    const times = (await exchange.fetchOHLCV(symbol, '1m')).map(([time]) => time);
+    const paged = [];
+    for (let since = times[0]; paged.length <= times.length && since <= times.at(-1) + 1; since = paged.at(-1) + 1) {
+      const page = await exchange.fetchOHLCV(symbol, '1m', since, 1, { exclude_start: true, until: times.at(-1) });
+      if (page.length === 0) break;
+      paged.push(page[0][0]);
+    }
+    check(String(paged) === String(times), `each of ${times} once`, paged);
+    return `${paged.length} candles`;
+  });
   await step('fetchBalance of BTC', async () => {
     const none = await exchange.fetchBalance({ code: 'BTC' }).catch((error) => error);
     check(!(none instanceof ccxt.BadRequest), 'no complaint about a currency', String(none));

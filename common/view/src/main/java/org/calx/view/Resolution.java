@@ -1,6 +1,7 @@
 package org.calx.view;
 
 import java.util.Optional;
+import org.calx.annotation.Internal;
 
 /** How long a candle lasts, in log time. */
 public enum Resolution {
@@ -33,6 +34,12 @@ public enum Resolution {
     /** The beginning of the candle that holds an instant, both milliseconds since 1970-01-01. */
     public long startMs(long timestampMs) {
         return Math.floorDiv(timestampMs, widthMs) * widthMs;
+    }
+
+    /** The beginning of the candle after the one that holds an instant, or the end of time if there is none. */
+    @Internal
+    public long nextStartMs(long timestampMs) {
+        return timestampMs > Long.MAX_VALUE - widthMs ? Long.MAX_VALUE : startMs(timestampMs + widthMs);
     }
 
     /** The resolution with this name on the wire. */

@@ -262,12 +262,14 @@ class HistoryTest {
         }
         for (String name : INSTRUMENTS) {
             for (String resolution : List.of("1", "15", "180", "1D")) {
-                same(
-                        memory,
-                        records,
-                        "public/get_tradingview_chart_data",
-                        "{\"instrument_name\":\"%s\",\"resolution\":\"%s\",\"start_timestamp\":0,\"end_timestamp\":%d}"
-                                .formatted(name, resolution, Long.MAX_VALUE));
+                String method = "public/get_tradingview_chart_data";
+                String query = "{\"instrument_name\":\"%s\",\"resolution\":\"%s\",\"end_timestamp\":%d"
+                                .formatted(name, resolution, Long.MAX_VALUE)
+                        + ",\"start_timestamp\":";
+                JsonNode ticks = same(memory, records, method, query + "0}").get("ticks");
+                String afterFirst = query + ticks.path(0).asLong(0) + ",\"exclude_start\":true}";
+                assertThat(same(memory, records, method, afterFirst).get("ticks"))
+                        .containsExactlyElementsOf(ticks.valueStream().skip(1).toList());
             }
         }
         assertThat(records.error("public/get_last_trades_by_instrument", "{\"instrument_name\":\"X' OR 1=1\"}"))

@@ -192,7 +192,10 @@ final class BookTypes {
             String resolution,
 
             @Field("Whether periods without trades get a candle, at the previous close and with no volume.")
-            Optional<Boolean> fillEmpty) {}
+            Optional<Boolean> fillEmpty,
+
+            @Field("Whether to leave out the candle that contains `start_timestamp`, as CCXT's `since` expects.")
+            Optional<Boolean> excludeStart) {}
 
     record Candles(
             @Field(

@@ -86,6 +86,11 @@ final class TickerTypes {
             @Field("Options only: the name of the future.") Optional<String> underlyingIndex,
 
             @Field(
+                    value = "Options only: the future's mark, at which `mark_iv` gives `mark_price`.",
+                    unit = Units.PRICE)
+            Optional<BigDecimal> underlyingMarkPrice,
+
+            @Field(
                     value =
                             "Months and options on compute: what fixed days add to the average. Subtract it from forward and strike in Black-76.",
                     unit = Units.PRICE)

@@ -21,9 +21,15 @@ final class FilledCandles {
         return params.flag("fill_empty", false);
     }
 
-    /** Returns from when to read candles. A range that begins with an empty period needs an earlier close. */
-    static long readFromMs(Params params) {
+    /** Returns a time in the first period of the range. CCXT sends its {@code since} less 1 ms, and so means an exclusive start. */
+    static long fromMs(Params params, Resolution resolution) {
         long startMs = params.whole("start_timestamp");
+        return params.flag("exclude_start", false) ? resolution.nextStartMs(startMs) : startMs;
+    }
+
+    /** Returns from when to read candles. A range that begins with an empty period needs an earlier close. */
+    static long readFromMs(Params params, Resolution resolution) {
+        long startMs = fromMs(params, resolution);
         return isWanted(params) ? Math.min(0, startMs) : startMs;
     }
 

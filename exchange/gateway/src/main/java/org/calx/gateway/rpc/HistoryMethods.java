@@ -105,7 +105,7 @@ public final class HistoryMethods {
                         now -> FilledCandles.fill(
                                 chart,
                                 resolution,
-                                params.whole("start_timestamp"),
+                                FilledCandles.fromMs(params, resolution),
                                 Math.min(now.asLong(), params.whole("end_timestamp"))),
                         Thread::startVirtualThread);
     }

@@ -57,7 +57,7 @@ final class HistoryRequests {
         Resolution resolution = Resolution.of(code)
                 .orElseThrow(() -> RpcException.invalid("resolution", "there is no resolution " + code));
         return bound(of("candles"), params, "end_timestamp")
-                .put("start_timestamp", FilledCandles.readFromMs(params))
+                .put("start_timestamp", FilledCandles.readFromMs(params, resolution))
                 .put("resolution", resolution == Resolution.DAY ? 1_440 : Integer.parseInt(resolution.code()))
                 .put("count", HistoryQuery.MAX_ROWS);
     }

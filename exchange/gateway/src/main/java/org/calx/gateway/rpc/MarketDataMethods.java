@@ -100,7 +100,7 @@ final class MarketDataMethods {
         String code = call.params().text("resolution");
         Resolution resolution = Resolution.of(code)
                 .orElseThrow(() -> RpcException.invalid("resolution", "there is no resolution " + code));
-        long fromMs = FilledCandles.readFromMs(call.params());
+        long fromMs = FilledCandles.readFromMs(call.params(), resolution);
         long toMs = call.params().whole("end_timestamp");
         return context.read(() -> candles(instrument, resolution, fromMs, toMs));
     }

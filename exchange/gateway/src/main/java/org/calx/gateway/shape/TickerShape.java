@@ -117,7 +117,10 @@ public final class TickerShape {
 
     private static void addModelTerms(ObjectNode json, InstrumentView instrument) {
         if (instrument.spec.isOption() && instrument.underlying() != null) {
-            json.put("underlying_index", instrument.underlying().spec.symbol());
+            json.put("underlying_index", instrument.underlying().spec.symbol())
+                    .put(
+                            "underlying_mark_price",
+                            Json.micros(instrument.underlying().markMicros()));
         }
         FIGURES.averaging(instrument).ifPresent(terms -> json.put("fixed_part", Json.micros(terms.fixedMicros()))
                 .put(

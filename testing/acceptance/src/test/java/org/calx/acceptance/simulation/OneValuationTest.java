@@ -82,7 +82,9 @@ class OneValuationTest extends HouseStory {
     private static void checkTickersGiveTheirMarks(Client customer) {
         JsonNode ticker = customer.call("public/ticker", CALL.replace("30OCT", "30SEP"));
         double fixed = ticker.get("fixed_part").asDouble();
-        double forward = mark(customer, ticker.get("underlying_index").asString());
+        double forward = ticker.get("underlying_mark_price").asDouble();
+        assertThat(forward)
+                .isEqualTo(mark(customer, ticker.get("underlying_index").asString()));
         assertThat(fixed).isGreaterThan(2);
         assertThat(Black76.price(
                         OptionType.CALL,
