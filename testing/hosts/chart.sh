@@ -18,7 +18,7 @@ echo "$token,admin,1,system:masters" >tokens.csv
 openssl ecparam -name prime256v1 -genkey -noout -out accounts.key
 kube-apiserver --etcd-servers "http://127.0.0.1:$((port + 1))" --bind-address 127.0.0.1 --secure-port $port --cert-dir certs \
   --advertise-address 127.0.0.1 --endpoint-reconciler-type none --service-cluster-ip-range 10.96.0.0/24 --token-auth-file tokens.csv \
-  --service-account-issuer https://test.example --service-account-key-file accounts.key \
+  --authorization-mode RBAC --service-account-issuer https://test.example --service-account-key-file accounts.key \
   --service-account-signing-key-file accounts.key >server.log 2>&1 &
 {
   kubectl config set-cluster test --server "https://127.0.0.1:$port" --certificate-authority "$dir/certs/apiserver.crt"
@@ -53,14 +53,12 @@ all=(--set image=calx --set tlsSecret=tls --set fix=true --set binary=true --set
   --set feedRelays.replicas=2 --set feedRelays.podNetwork=10.244.0.0/16 --set feedRelays.tlsName=venue.example
   --set 'backups.recipients={age1example}')
 helm install one "$chart" --set image=calx --set insecureHttp=true
-creation_end_s() { date +%s -d "$(kubectl get configmap one-creation -o 'jsonpath={.data.until}' "$@")"; }
-end_s=$(creation_end_s)
-[ "$end_s" -gt "$(date +%s)" ]
+# The pod may write its own record, but cannot delete it, and reaches no other object.
+may() { kubectl auth can-i -q "$@" --as system:serviceaccount:default:default; }
+for verb in get create patch; do may $verb configmap/one-created; done
+if may delete configmap/one-created || may get configmap/other || may create configmaps; then exit 1; fi
 # What is switched on later must not touch a field that cannot change.
 helm upgrade one "$chart" "${all[@]}"
-# No upgrade gives a lost volume more time to create a venue.
-[ "$(creation_end_s)" = "$end_s" ]
-[ "$(creation_end_s -n upgraded)" -le "$(date +%s)" ]
 helm install three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts
 helm template three "$chart" "${all[@]}" --set nodes=3 --set hostsSecret=hosts |
   kubectl apply --dry-run=server --validate=strict -f - 2>/dev/null
@@ -69,6 +67,9 @@ helm template two "$chart" "${all[@]}" --set 'feedRelays.podNetwork={10.244.0.0/
   --set-string 'settings=trusted-proxies = ["192.0.2.5"]' | grep -o 'trusted-proxies .*' | diff - <(
   printf 'trusted-proxies %s\n' '= ["192.0.2.5"]' '+= "10.244.0.0/16"' '+= "fd00::/56"'
 )
+# A number in a file of values stays as it was written, and OpenShift's users can leave the group to the cluster.
+helm template two "$chart" "${all[@]}" -f - <<<'{initArgs: [--maker, 1000000], podSecurityContext: {fsGroup: null}}' |
+  kubectl create --dry-run=server -f - -o 'jsonpath={..args[*]}{..fsGroup}' | diff - <(printf '%s' '--maker 1000000')
 shared=(--set keysSecret=keys --set database.url=postgresql://calx@db/calx --set files.url=s3://bucket/files
   --set archive.url=s3://bucket/archive --set 'archive.recipients={age1example}')
 helm install shared "$chart" "${all[@]}" "${shared[@]}" --set serviceAccount.create=true --set ingress.enabled=true,ingress.host=venue.example
@@ -83,6 +84,7 @@ rejects 'change the number of pods' upgrade shared "$chart" "${all[@]}"
 rejects 'keep hostsSecret' upgrade three "$chart" "${all[@]}" "${shared[@]}"
 rejects 'three pods need' template other "$chart" "${all[@]}" "${shared[@]}" --set files.url=
 rejects 'podLabels cannot' template other "$chart" "${all[@]}" --set 'podLabels.app\.kubernetes\.io/name=other'
+rejects 'at most 52' template "$(printf 'a%.0s' {1..53})" "$chart" "${all[@]}"
 rejects schema template other "$chart" "${all[@]}" --set archiv.url=s3://bucket/archive
 rejects schema template other "$chart" "${all[@]}" "${shared[@]}" --set database.url=postgresql://calx:password@db/calx
 kubectl get statefulsets,services,pvc,pdb -o name

@@ -73,13 +73,13 @@ control)
   done
   token=$(openssl rand -hex 16) && echo "$token,admin,1,system:masters" >tokens.csv
   openssl ecparam -name prime256v1 -genkey -noout -out accounts.key
-  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=control -addext subjectAltName=IP:$control -keyout api.key -out api.crt 2>/dev/null
+  openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes -subj /CN=control -addext subjectAltName=IP:$control,IP:10.96.0.1 -keyout api.key -out api.crt 2>/dev/null
   printf '{"apiVersion":"v1","kind":"Config","current-context":"t","contexts":[{"name":"t","context":{"cluster":"t","user":"t"}}],"users":[{"name":"t","user":{"token":"%s"}}],
     "clusters":[{"name":"t","cluster":{"server":"https://%s:6443","certificate-authority":"%s"}}]}' "$token" $control "$PWD/api.crt" >kubeconfig && chmod 600 kubeconfig
   daemon etcd etcd --data-dir etcd --unsafe-no-fsync
   daemon api kube-apiserver --etcd-servers http://127.0.0.1:2379 --advertise-address $control --tls-cert-file api.crt --tls-private-key-file api.key --token-auth-file tokens.csv \
     --service-cluster-ip-range 10.96.0.0/24 --service-account-issuer https://test.example --service-account-key-file accounts.key --service-account-signing-key-file accounts.key \
-    --kubelet-preferred-address-types InternalIP
+    --kubelet-preferred-address-types InternalIP --authorization-mode RBAC
   until kubectl get --raw /readyz >/dev/null 2>&1; do sleep 3; done
   daemon controllers kube-controller-manager --kubeconfig kubeconfig --leader-elect=false --secure-port 0 --service-account-private-key-file accounts.key --root-ca-file api.crt --node-monitor-grace-period 120s
   daemon scheduler kube-scheduler --kubeconfig kubeconfig --leader-elect=false --secure-port 0

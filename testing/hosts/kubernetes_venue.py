@@ -19,7 +19,9 @@ from typing import Any
 from customers import CODE_PERIOD_S, Customers
 from network import run, start
 from release import (
+    CHART,
     CONTROL,
+    LOCAL_VALUES,
     PODS,
     ROOT,
     S3,
@@ -50,9 +52,11 @@ from three_hosts import (
 
 HARMS = ("drain", "lose_volume", "cut_leader", "upgrade", "roll_back")
 OPENING = ("provide", "install", "open_accounts", "open_markets")
-STAGES = (*OPENING, *HARMS, "run_job", "destroy", "restore", "operate")
+SINGLE_POD = ("lose_single_volume", "upgrade_released_chart", "move_to_three")
+STAGES = (*OPENING, *HARMS, "run_job", "destroy", "restore", "operate", *SINGLE_POD)
 FEE = "templates.compute.fees.taker = 2.25"
 MAX_LOSS_S = 5
+RELEASED_CHART = ROOT / "testing/acceptance/src/test/resources/released/5d0826ff/chart/one.yaml"
 
 
 class Venue(Host):
@@ -278,6 +282,48 @@ class Story:
         customers.stop()
         operate("account open --name erin", PODS[2])
         print(operate("backup drill"), end="")
+
+    def lose_single_volume(self) -> None:
+        """One pod without an archive, rendered anew each time as Argo CD does it."""
+        sh("helm uninstall venue --ignore-not-found --wait --cascade foreground; kubectl delete pvc --all")
+        local = {key: LOCAL_VALUES[key] for key in ("image", "resources", "extraEnv")}
+        Path("single.json").write_text(json.dumps(local | {"insecureHttp": True}))
+        render = f"helm template venue {CHART} -f single.json"
+        sh(f"{render} | kubectl apply -f -")
+        await_pods(PODS[:1])
+        sh(f"{render} | kubectl delete -f -; kubectl delete pvc --all; {render} | kubectl apply -f -")
+        until("the pod waits", lambda: "waiting for a restore" in sh("kubectl logs venue-0"), 2)
+        in_pod(PODS[0], "test ! -e venue")
+        sh("kubectl delete configmap venue-created")
+        await_pods(PODS[:1])
+        sh("kubectl get configmap venue-created")
+
+    def upgrade_released_chart(self) -> None:
+        """The released chart's single pod, which runs today's image here."""
+        sh("kubectl delete namespace calx --ignore-not-found")
+        self.create_namespace()
+        sh("kubectl label namespace calx --overwrite pod-security.kubernetes.io/enforce=baseline")
+        sh(f"mkdir -p released/templates; cp {CHART}/Chart.yaml released")
+        objects = re.sub(r"\bone\b", "venue", RELEASED_CHART.read_text())
+        Path("released/templates/one.yaml").write_text(objects.replace('"calx"', '"localhost/calx:1"'))
+        sh("helm install venue ./released")
+        await_pods(PODS[:1])
+        until("an account is open", lambda: operate("account open --name frank"), 2)
+        sh(f"helm upgrade venue {CHART} -f single.json --set image=localhost/calx:2 --wait --timeout 15m")
+        assert "the backup before this upgrade" in sh("kubectl logs venue-0")
+        sh("kubectl get configmap venue-created")
+        assert "frank" in operate("account list")
+
+    def move_to_three(self) -> None:
+        Path("operator.pem").write_text(in_pod(PODS[0], "cat venue/keys/operator.pem"))
+        sh("kubectl delete secrets venue-keys venue-database venue-s3 venue-tls")
+        sh(manual("sh", "kubectl create secret"))
+        places = {name: {"url": f"s3://bucket/moved-{name}"} for name in ("files", "archive")}
+        edit_values(database={"url": new_database("third")}, service={}, **places)
+        sh(manual("sh", "--cascade=foreground").splitlines()[0])
+        helm("upgrade")
+        await_pods()
+        assert "frank" in operate("account list", PODS[2])
 
     def play(self, stage: str) -> None:
         step(f"--- {stage}")

@@ -65,9 +65,9 @@ def pod_ids() -> list[str]:
     return [pod["metadata"]["uid"] for pod in pods().values()]
 
 
-def await_pods() -> None:
+def await_pods(names: tuple[str, ...] = PODS) -> None:
     for condition in ("create", "condition=Ready"):
-        for name in reversed(PODS):
+        for name in reversed(names):
             sh(f"kubectl wait --for={condition} --timeout=15m pod/{name}")
     step("the pods are ready")
 

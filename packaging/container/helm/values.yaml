@@ -108,6 +108,9 @@ serviceAccount:
   # The default is the release's name if the account is created, and otherwise the namespace's default account.
   name: ""
   annotations: {}
+rbac:
+  # Without an archive, a Role lets the pod get, create and patch the ConfigMap RELEASE-created. With false, you grant that.
+  create: true
 # How long a pod may take to join, restore or replay a backup before it is restarted.
 startupTimeoutSeconds: 21600
 

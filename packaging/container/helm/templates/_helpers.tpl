@@ -34,9 +34,13 @@
 {{- end }}
 {{- end }}
 
+{{- /* Without an archive, only this ConfigMap tells a lost volume from a new one. The pod writes it. */}}
+{{- define "calx.creationRecord" }}
+{{- if not (or (.Values.archive).url .Values.hostsSecret) }}{{ .Release.Name }}-created{{ end }}
+{{- end }}
+
 {{- /* What the venue's pods and the relays have in common. */}}
 {{- define "calx.pod" -}}
-automountServiceAccountToken: false
 enableServiceLinks: false
 {{- /* Without OnRootMismatch, each start would make the key files readable by the group. */}}
 {{- $context := dict "runAsNonRoot" true "fsGroup" 10001 "fsGroupChangePolicy" "OnRootMismatch" "seccompProfile" (dict "type" "RuntimeDefault") }}
@@ -74,6 +78,7 @@ securityContext: {{ .Values.securityContext | default dict | mergeOverwrite $con
   "CALX_RESTORE" (.Values.restore).from
   "CALX_RESTORE_AT" (.Values.restore).at
   "CALX_RESTORE_KEY" (and (.Values.restore).from (ternary "/etc/calx/keys/drill.key" "/etc/calx/restore/backup.key" (empty (.Values.restore).keySecret)))
+  "CALX_CREATION_RECORD" (include "calx.creationRecord" .)
   "CALX_SEED" (and .Values.hostsSecret "/etc/calx/seed/folder.tar")
   "CALX_UPGRADE_BACKUP" (and (not .Values.hostsSecret) (ne (toString (.Values.upgrade).backup) "false"))
   "CALX_UPGRADE_PROTOCOL" (and (not .Values.hostsSecret) (ne (toString (.Values.upgrade).activateProtocol) "false"))
@@ -86,9 +91,6 @@ securityContext: {{ .Values.securityContext | default dict | mergeOverwrite $con
 {{- if include "calx.isReplicated" . }}
 - { name: CALX_HOSTS, value: "{{ .Release.Name }}-0,{{ .Release.Name }}-1,{{ .Release.Name }}-2" }
 - { name: CALX_HOST, valueFrom: { fieldRef: { fieldPath: metadata.name } } }
-{{- end }}
-{{- if not (or (.Values.archive).url .Values.hostsSecret) }}
-- { name: CALX_CREATE_UNTIL, valueFrom: { configMapKeyRef: { name: {{ .Release.Name }}-creation, key: until } } }
 {{- end }}
 {{- range .Values.extraEnv }}
 - {{ toJson . }}

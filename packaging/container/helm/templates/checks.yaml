@@ -1,6 +1,11 @@
 {{- /* Rules between values, which the schema cannot explain. */}}
 {{- $nodes := int (include "calx.nodes" .) }}
 {{- $isReplicated := include "calx.isReplicated" . }}
+{{- /* Kubernetes accepts a StatefulSet with a longer name, and then cannot label its pods. */}}
+{{- $maxName := ternary 52 50 (empty .Values.hostsSecret) }}
+{{- if gt (len .Release.Name) $maxName }}
+{{- fail (printf "the release's name must have at most %d characters" $maxName) }}
+{{- end }}
 {{- with .Values }}
 {{- if not (or .tlsSecret .insecureHttp) }}
 {{- fail "set tlsSecret, or insecureHttp=true behind an ingress that ends TLS" }}

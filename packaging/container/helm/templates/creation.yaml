@@ -1,12 +1,17 @@
-{{- /* Without an archive, only the release's age tells a lost volume from a new one. */}}
-{{- if not (or (.Values.archive).url .Values.hostsSecret) }}
-{{- $name := printf "%s-creation" .Release.Name }}
-{{- $end := now | dateModify (ternary "1h" "0h" .Release.IsInstall) }}
-{{- $known := ((lookup "v1" "ConfigMap" .Release.Namespace $name).data).until }}
-apiVersion: v1
-kind: ConfigMap
+{{- $name := include "calx.creationRecord" . }}
+{{- if and $name (ne (toString (.Values.rbac).create) "false") }}
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
 metadata:
   name: {{ $name }}
-data:
-  until: {{ $known | default (dateInZone "2006-01-02T15:04:05Z" $end "UTC") | quote }}
+rules:
+  - { apiGroups: [""], resources: [configmaps], resourceNames: [{{ $name }}], verbs: [get, create, patch] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: {{ $name }}
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: {{ $name }} }
+subjects:
+  - { kind: ServiceAccount, name: {{ include "calx.serviceAccount" . | default "default" | quote }} }
 {{- end }}

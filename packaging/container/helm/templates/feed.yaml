@@ -18,6 +18,7 @@ spec:
       {{- end }}
     spec:
       {{- include "calx.pod" . | nindent 6 }}
+      automountServiceAccountToken: false
       terminationGracePeriodSeconds: 70
       containers:
         - name: relay

@@ -52,6 +52,7 @@ spec:
       {{- with include "calx.serviceAccount" $ }}
       serviceAccountName: {{ quote . }}
       {{- end }}
+      automountServiceAccountToken: {{ not (empty (include "calx.creationRecord" $)) }}
       terminationGracePeriodSeconds: 80
       {{- with $.Values.topologySpreadConstraints }}
       topologySpreadConstraints: {{ toJson . }}
@@ -72,7 +73,8 @@ spec:
         - name: venue
           {{- include "calx.container" $ | nindent 10 }}
           command: [sh, /opt/calx/launcher/container.sh]
-          args: {{ toStrings $.Values.initArgs | toJson }}
+          {{- /* toString would write a million as 1e+06. */}}
+          args: [{{ range $.Values.initArgs }}{{ kindIs "string" . | ternary . (toJson .) | toJson }}, {{ end }}]
           {{- if or ($.Values.s3).credentialsSecret $.Values.extraEnvFrom }}
           envFrom:
             {{- with ($.Values.s3).credentialsSecret }}

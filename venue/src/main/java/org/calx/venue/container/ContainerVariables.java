@@ -1,8 +1,6 @@
 package org.calx.venue.container;
 
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record ContainerVariables(Map<String, String> all) {
     private static final int DEFAULT_NODE_PORT = 20_000;
+    private static final int HTTPS_PORT = 443;
 
     Optional<String> settings() {
         return get("CALX_SETTINGS");
@@ -74,16 +73,12 @@ public record ContainerVariables(Map<String, String> all) {
                 .toList();
     }
 
-    /** Returns the time after which an empty volume counts as lost. */
-    Optional<Instant> createUntil() {
-        try {
-            return get("CALX_CREATE_UNTIL").map(Instant::parse);
-        } catch (DateTimeParseException e) {
-            throw new UserError(
-                    ExitCode.USAGE,
-                    "CALX_CREATE_UNTIL must be a time such as 2027-01-15T09:30:00Z, not " + e.getParsedString(),
-                    e);
-        }
+    Optional<CreationRecord> creationRecord() {
+        String host = get("KUBERNETES_SERVICE_HOST").orElse("kubernetes.default.svc");
+        String server =
+                (host.contains(":") ? "[" + host + "]" : host) + ":" + port("KUBERNETES_SERVICE_PORT", HTTPS_PORT);
+        Path account = Path.of(get("CALX_SERVICE_ACCOUNT").orElse("/var/run/secrets/kubernetes.io/serviceaccount"));
+        return get("CALX_CREATION_RECORD").map(name -> new CreationRecord(name, server, account));
     }
 
     boolean backsUpBeforeUpgrade() {

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
 import org.calx.annotation.Internal;
-import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
@@ -26,7 +25,7 @@ import org.calx.venue.hosts.FixedHosts;
 import org.calx.venue.settings.ArchiveSettings;
 import org.jspecify.annotations.NullMarked;
 
-/** Prepares a container's folder for {@code calx up}. An empty one joins the other hosts; it gets a new venue only if the archive is empty. */
+/** Prepares a container's folder for {@code calx up}. An empty one joins the other hosts; it gets a new venue only if none has existed. */
 @Internal
 @NullMarked
 public final class ContainerVolume {
@@ -82,6 +81,7 @@ public final class ContainerVolume {
                 // Before the first command, so that no later empty volume is taken for a new venue.
                 ArchivePlace.mark(folder, ArchiveSettings.read(folder).orElseThrow());
             }
+            variables.creationRecord().ifPresent(record -> write(record, folder));
             new UpgradeBackup(folder, variables, notices).takeIfDue();
         }
         return obstacle;
@@ -109,11 +109,11 @@ public final class ContainerVolume {
         }
         if (variables.restore().isPresent()) {
             restore(variables.restore().get());
-        } else if (variables.createUntil().filter(Environment.now()::isAfter).isPresent()) {
-            return Optional.of("a restore: this volume is empty, and the time to create a venue ended at "
-                    + variables.createUntil().orElseThrow()
-                    + ". Bring the volume back, or set the chart's value restore."
-                    + " For a new, empty venue, uninstall the chart and install it again");
+        } else if (wasCreated()) {
+            return Optional.of(
+                    "a restore: this volume is empty, but the venue was created before. Bring the volume back,"
+                            + " or set the chart's value restore. For a new, empty venue, run kubectl delete configmap "
+                            + variables.creationRecord().orElseThrow().name());
         } else if (isArchiveEmpty()) {
             commands.init(path);
         } else {
@@ -152,6 +152,32 @@ public final class ContainerVolume {
         IoUtil.delete(draft.toFile(), false);
         PrivateFiles.createFolder(draft);
         return new VenueFolder(draft);
+    }
+
+    private boolean wasCreated() {
+        Optional<CreationRecord> record = variables.creationRecord();
+        try {
+            return record.isPresent() && record.get().exists();
+        } catch (IOException e) {
+            throw new UserError(
+                    ExitCode.UNAVAILABLE,
+                    "this volume is empty, and Kubernetes cannot say whether the venue is new: " + e,
+                    e);
+        }
+    }
+
+    /** A new venue starts only once it is recorded. One that has run must not depend on the API server. */
+    private void write(CreationRecord record, VenueFolder folder) {
+        try {
+            record.write();
+        } catch (IOException e) {
+            String problem = "the ConfigMap " + record.name() + ", which keeps a lost volume from getting a new venue,"
+                    + " cannot be written: " + e;
+            if (!ProcessFiles.hasRules(folder)) {
+                throw new UserError(ExitCode.UNAVAILABLE, problem, e);
+            }
+            notices.accept(problem);
+        }
     }
 
     private boolean isArchiveEmpty() {

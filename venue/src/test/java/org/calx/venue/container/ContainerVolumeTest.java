@@ -7,12 +7,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.agrona.IoUtil;
 import org.calx.api.client.SigningKey;
 import org.calx.app.UserError;
 import org.calx.venue.Deployment;
 import org.calx.venue.FolderVenue;
+import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.backup.BackupSource;
 import org.calx.venue.backup.age.AgeKeys;
@@ -59,17 +62,41 @@ class ContainerVolumeTest implements ContainerVolume.Commands {
     }
 
     @Test
-    void anEmptyVolumeGetsAVenueOnlyUntilTheStatedTime() throws IOException {
-        Map<String, String> late = Map.of("CALX_CREATE_UNTIL", "2020-01-01T00:00:00Z");
-        Path path = temp.resolve("venue");
+    void aLostVolumeGetsNoNewVenueUntilTheRecordIsDeleted() throws Exception {
+        try (SimulatedApiServer server = new SimulatedApiServer(temp.resolve("account"))) {
+            Map<String, String> pod = server.permit("GET", "PATCH");
+            Path path = prepare(pod).path();
+            assertThat(server.objects).containsExactly("/api/v1/namespaces/calx/configmaps/venue-created");
 
-        assertThat(new ContainerVolume(path, new ContainerVariables(late), this, _ -> {}).prepare())
-                .hasValueSatisfying(obstacle -> assertThat(obstacle).startsWith("a restore"));
-        assertThatThrownBy(() -> prepare(Map.of("CALX_CREATE_UNTIL", "soon"))).hasMessageContaining("must be a time");
-        assertThat(path).doesNotExist();
+            IoUtil.delete(path.toFile(), false);
+            assertThat(new ContainerVolume(path, new ContainerVariables(pod), this, _ -> {}).prepare())
+                    .hasValueSatisfying(obstacle -> assertThat(obstacle).startsWith("a restore"));
+            assertThat(path).doesNotExist();
 
-        prepare(Map.of("CALX_CREATE_UNTIL", "2999-01-01T00:00:00Z"));
-        assertThat(prepare(late).config()).exists();
+            server.objects.clear();
+            assertThat(prepare(pod).config()).exists();
+        }
+    }
+
+    @Test
+    void onlyAVenueThatHasRunStartsWithoutItsRecord() throws Exception {
+        try (SimulatedApiServer server = new SimulatedApiServer(temp.resolve("account"))) {
+            VenueFolder folder = new VenueFolder(temp.resolve("venue"));
+            assertThatThrownBy(() -> prepare(server.permit())).hasMessageContaining("cannot say whether");
+            assertThat(folder.path()).doesNotExist();
+            assertThatThrownBy(() -> prepare(server.permit("GET"))).hasMessageContaining("cannot be written");
+
+            Files.createDirectories(folder.run());
+            Files.writeString(ProcessFiles.calendar(folder), "");
+            List<String> notices = new ArrayList<>();
+            assertThat(new ContainerVolume(folder.path(), new ContainerVariables(server.permit()), this, notices::add)
+                            .prepare())
+                    .isEmpty();
+            assertThat(notices).singleElement().asString().contains("HTTP 403");
+
+            prepare(server.permit("PATCH"));
+            assertThat(server.objects).hasSize(1);
+        }
     }
 
     private String secret(String name) throws IOException {
