@@ -120,11 +120,11 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
     /** Makes this the deployment {@link #inForce}. @throws UserError if the venue has data and another number of nodes */
     public void save(VenueFolder folder) {
         int before = inForce(folder).nodes.size();
-        boolean isGrown = Roster.isGrown(folder);
+        boolean sharesSettings = Roster.sharesSettings(folder);
         // A backup has no roster, so its venue is restored with the one node of venue.conf.
         boolean isRestored = LiveMark.isCopy(folder) && wasGrown(folder);
         if (before != nodes.size()
-                && !isGrown
+                && !sharesSettings
                 && !isRestored
                 && IntStream.range(0, before).anyMatch(node -> Files.exists(folder.nodeData(node)))) {
             throw new UserError(
@@ -136,7 +136,7 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
                 folder.runConfig(FILE),
                 "nodes = %s\nhttp = \"%s\"\nruntime { idle = %s, file-sync-level = %d, heap = %d }\n"
                                 .formatted(nodesText(), http, idleText(), fileSyncLevel, heapBytes)
-                        + (isGrown ? GROWN + " = true\n" : ""));
+                        + (sharesSettings ? GROWN + " = true\n" : ""));
     }
 
     /** Gives the restored backup of a host of {@code calx init --hosts} one node, as that of a grown venue has. */

@@ -173,7 +173,7 @@ public final class LocalVenue implements AutoCloseable {
                     urls = processes.urls();
                     started.complete(true);
                     processes.supervise();
-                    if (Roster.isGrown(folder)) {
+                    if (Roster.sharesSettings(folder)) {
                         StandbyTakeover.run(folder, processes::stopClients);
                     }
                     if (beforeNodesStop != null) {
@@ -236,7 +236,7 @@ public final class LocalVenue implements AutoCloseable {
 
     /** A host without the operator's key gets its rules from the folder that opens the venue. */
     private boolean awaitRules() {
-        if (!Roster.isGrown(folder) || ProcessFiles.hasRules(folder)) {
+        if (!Roster.sharesSettings(folder) || ProcessFiles.hasRules(folder)) {
             return true;
         }
         notices.accept("waiting for calx venue apply to open the venue");
@@ -249,7 +249,7 @@ public final class LocalVenue implements AutoCloseable {
     private void check() {
         try {
             // A host that starts must not displace an operator at another.
-            if (folder.hasOperatorKey() && !Roster.isGrown(folder)) {
+            if (folder.hasOperatorKey() && !Roster.sharesSettings(folder)) {
                 operate(this::awaitListings).forEach(notices);
             }
         } catch (UserError | OperatorError e) {

@@ -348,7 +348,7 @@ public final class ProcessFiles {
             return "";
         }
         if (deployment.serviceCopies() > 1) {
-            return Roster.isGrown(folder) ? SLOW_BEAT + "takeover = 4s\n" : "";
+            return Roster.sharesSettings(folder) ? SLOW_BEAT + "takeover = 4s\n" : "";
         }
         if (kind == Admin.PUBLISHER) {
             return SLOW_BEAT + EXCLUSIVE;

@@ -162,7 +162,7 @@ final class ServiceSections {
     /** A host's services use its own gateway, since the first host may be lost. */
     private int ownNode() {
         return Roster.Self.read(folder)
-                .filter(_ -> Roster.isGrown(folder))
+                .filter(_ -> Roster.sharesSettings(folder))
                 .map(Roster.Self::node)
                 .orElse(0);
     }

@@ -88,7 +88,7 @@ public final class HostCommand {
         @Override
         public Integer call() {
             print(Hosts.invite(folder(), Optional.ofNullable(address), validity()));
-            if (!Roster.isGrown(folder())) {
+            if (!Roster.sharesSettings(folder())) {
                 System.out.println("When two new hosts run, the venue stops for about half a minute and goes on with"
                         + " all three.");
             }

@@ -54,7 +54,7 @@ public final class IdleStores {
      * @return what stops it
      */
     public static Runnable start(VenueFolder folder, Consumer<String> notices) {
-        if (!StrictFiles.existsUnchecked(folder.nodeData(0)) && !Roster.isGrown(folder)) {
+        if (!StrictFiles.existsUnchecked(folder.nodeData(0)) && !Roster.sharesSettings(folder)) {
             return () -> {};
         }
         IdleStores stores = new IdleStores(folder, process -> AdminClient.isReady(process.admin()), notices);

@@ -47,7 +47,7 @@ record UpgradeBackup(VenueFolder folder, ContainerVariables variables, Consumer<
         if (others.contains(Release.version())) {
             return;
         }
-        if (Roster.isGrown(folder)
+        if (Roster.sharesSettings(folder)
                 || ConfigFile.readWithAnyKeys(folder.config()).has("database")) {
             verifyArchive();
         } else {

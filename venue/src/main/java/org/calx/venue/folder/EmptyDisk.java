@@ -33,7 +33,7 @@ public final class EmptyDisk {
      * @throws UserError if an empty venue would start in place of the real one
      */
     public static void checkBeforeStart(VenueFolder folder, Deployment deployment) {
-        if (Files.exists(folder.firstNodeData()) || Roster.isGrown(folder)) {
+        if (Files.exists(folder.firstNodeData()) || Roster.sharesSettings(folder)) {
             return;
         }
         List<Integer> nodes = deployment.localNodes(folder);

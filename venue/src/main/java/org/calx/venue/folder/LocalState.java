@@ -40,13 +40,13 @@ public final class LocalState {
         } else {
             withoutStandby(folder).ifPresent(notes::add);
         }
-        if (Roster.isGrown(folder)
+        if (Roster.sharesSettings(folder)
                 && folder.hasOperatorKey()
                 && !ContainerMark.isMountedKey(folder, folder.key(VenueSender.OPERATOR.name()))) {
             others.add("the founding operator's key, so keep a copy of keys/operator.pem elsewhere");
         }
         Stream.of("statements", "prices", "index")
-                .filter(name -> !Roster.isGrown(folder)
+                .filter(name -> !Roster.sharesSettings(folder)
                         && Files.isDirectory(folder.path().resolve(name)))
                 .forEach(others::add);
         if (!others.isEmpty()) {
@@ -71,7 +71,7 @@ public final class LocalState {
 
     /** Whether every host can reach all that a backup needs. */
     public static boolean isShared(VenueFolder folder) {
-        return Roster.isGrown(folder) && movable(folder, "").isEmpty();
+        return Roster.sharesSettings(folder) && movable(folder, "").isEmpty();
     }
 
     private static boolean hasSeveralHosts(VenueFolder folder) {

@@ -76,9 +76,23 @@ public record Roster(int port, boolean grown, List<Host> hosts) {
         return JsonFile.read(folder.path().resolve(FILE), Roster.class);
     }
 
-    /** Whether the venue in a folder runs on the hosts of a roster. */
-    public static boolean isGrown(VenueFolder folder) {
+    /**
+     * Returns whether a venue runs on several hosts that share their settings, whether it has grown to them or was created on them. The
+     * machines of a second site, and folders that an earlier release's {@code calx init --hosts} wrote, share none.
+     */
+    @Internal
+    public static boolean sharesSettings(VenueFolder folder) {
         return read(folder).filter(Roster::grown).isPresent();
+    }
+
+    /**
+     * Returns whether a venue runs on the hosts of a roster.
+     *
+     * @deprecated it is also true for a venue that was created on them
+     */
+    @Deprecated
+    public static boolean isGrown(VenueFolder folder) {
+        return sharesSettings(folder);
     }
 
     /** {@code venue.conf} with the nodes of a grown venue in place of its own. */

@@ -22,33 +22,35 @@ public final class Standbys {
      * synced log, a majority has every acknowledged command and need not wait long for the third node.
      */
     public static String nodeTiming(VenueFolder folder, Deployment deployment) {
-        return Roster.isGrown(folder)
+        return Roster.sharesSettings(folder)
                 ? "heartbeat-timeout = 2s\n" + (deployment.fileSyncLevel() > 0 ? "startup-timeout = 10s\n" : "")
                 : "";
     }
 
     /** The keys of a gateway's file, if a part sends a heartbeat each second. The limit outlasts an election and that part's takeover. */
     public static String gatewayTiming(VenueFolder folder) {
-        return Roster.isGrown(folder) ? "max-silence = 10s\n" : "";
+        return Roster.sharesSettings(folder) ? "max-silence = 10s\n" : "";
     }
 
     /** How many processes run a service. */
     public static int copies(VenueFolder folder, Deployment deployment, RegisteredService service) {
         boolean sharesFiles = Isolation.provider(service).folderKeys().isEmpty()
                 || ConfigFactory.parseString(service.settings()).hasPath(S3Folder.FILES);
-        return Roster.isGrown(folder) && service.store().map(Store::isUrl).orElse(true) && sharesFiles
+        return Roster.sharesSettings(folder)
+                        && service.store().map(Store::isUrl).orElse(true)
+                        && sharesFiles
                 ? deployment.serviceCopies()
                 : 1;
     }
 
     /** The same for the index. A standby would lack the prices that contributors have pushed, and publish other fixings. */
     public static int copies(VenueFolder folder, Deployment deployment, VenueDefinition.Index index) {
-        return Roster.isGrown(folder) && index.pushKeys().isEmpty() ? deployment.serviceCopies() : 1;
+        return Roster.sharesSettings(folder) && index.pushKeys().isEmpty() ? deployment.serviceCopies() : 1;
     }
 
     /** The same for a house maker, which keeps nothing outside the log. */
     public static int makerCopies(VenueFolder folder, Deployment deployment) {
-        return Roster.isGrown(folder) ? deployment.serviceCopies() : 1;
+        return Roster.sharesSettings(folder) ? deployment.serviceCopies() : 1;
     }
 
     /** The name of a part's process on a node's host. */

@@ -43,7 +43,7 @@ public final class FoundingFolder {
 
     /** Returns empty for a host's folder, and for a venue whose machines share no settings. */
     public static Optional<FoundingFolder> of(VenueFolder folder) {
-        return Roster.isGrown(folder)
+        return Roster.sharesSettings(folder)
                         && Roster.Self.read(folder).isEmpty()
                         && Sites.read(folder).isEmpty()
                 ? Optional.of(new FoundingFolder(folder))

@@ -31,7 +31,7 @@ public final class HostUpgrade {
      */
     public HostUpgrade(VenueFolder folder) {
         this.folder = folder;
-        others = Roster.isGrown(folder)
+        others = Roster.sharesSettings(folder)
                         && !LiveMark.isCopy(folder)
                         && Roster.Self.read(folder).isPresent()
                 ? IntStream.range(0, Roster.read(folder).orElseThrow().hosts().size())

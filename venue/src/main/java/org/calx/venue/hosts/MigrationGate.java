@@ -46,7 +46,7 @@ public final class MigrationGate implements AutoCloseable {
      * @param defer takes the names of the processes that must not run, on any thread
      */
     public void start(VenueFolder folder, BooleanSupplier haveAllThisBuild, Consumer<Set<String>> defer) {
-        if (!Roster.isGrown(folder) || haveAllThisBuild.getAsBoolean()) {
+        if (!Roster.sharesSettings(folder) || haveAllThisBuild.getAsBoolean()) {
             return;
         }
         int node = Hosts.self(folder).node();

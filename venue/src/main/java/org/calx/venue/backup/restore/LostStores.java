@@ -173,7 +173,7 @@ public final class LostStores {
 
     /** Every host of a grown venue reaches such a store, and has its mark. */
     private boolean isShared(String location) {
-        return Store.isUrl(location) && Roster.isGrown(folder);
+        return Store.isUrl(location) && Roster.sharesSettings(folder);
     }
 
     private Optional<String> locationInForce(String service) {
