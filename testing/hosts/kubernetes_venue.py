@@ -21,7 +21,6 @@ from network import run, start
 from release import (
     CHART,
     CONTROL,
-    LOCAL_VALUES,
     PODS,
     ROOT,
     S3,
@@ -37,6 +36,7 @@ from release import (
     pod_ids,
     pods,
     sh,
+    write_single_values,
 )
 from three_hosts import (
     CALX,
@@ -144,7 +144,10 @@ class Story:
         token = json.loads(operate("user invite --json --name dave --role trader --account 4"))["token"]
         state["secret"] = self.venue.call("public/identity.get_invitation", token=token)["totp_secret"]
         acceptance = {"token": token, "password": PASSWORD, "code": one_time_code(state["secret"])}
-        state["dave"] = self.venue.call("public/identity.accept_invitation", **acceptance)
+        # An invitation works once, so this call cannot be repeated after a customer's short timeout.
+        patient = Venue(self.venue.folder)
+        patient.timeout_s = Host.timeout_s
+        state["dave"] = patient.call("public/identity.accept_invitation", **acceptance)
         state["code_step"] = time.time() // CODE_PERIOD_S
 
     def open_markets(self) -> None:
@@ -286,8 +289,7 @@ class Story:
     def lose_single_volume(self) -> None:
         """One pod without an archive, rendered anew each time as Argo CD does it."""
         sh("helm uninstall venue --ignore-not-found --wait --cascade foreground; kubectl delete pvc --all")
-        local = {key: LOCAL_VALUES[key] for key in ("image", "resources", "extraEnv")}
-        Path("single.json").write_text(json.dumps(local | {"insecureHttp": True}))
+        write_single_values()
         render = f"helm template venue {CHART} -f single.json"
         sh(f"{render} | kubectl apply -f -")
         await_pods(PODS[:1])
@@ -303,6 +305,7 @@ class Story:
         sh("kubectl delete namespace calx --ignore-not-found")
         self.create_namespace()
         sh("kubectl label namespace calx --overwrite pod-security.kubernetes.io/enforce=baseline")
+        write_single_values()
         sh(f"mkdir -p released/templates; cp {CHART}/Chart.yaml released")
         objects = re.sub(r"\bone\b", "venue", RELEASED_CHART.read_text())
         Path("released/templates/one.yaml").write_text(objects.replace('"calx"', '"localhost/calx:1"'))
@@ -315,14 +318,16 @@ class Story:
         assert "frank" in operate("account list")
 
     def move_to_three(self) -> None:
+        """The same upgrade changes the image, as it does for somebody who comes from the last release."""
         Path("operator.pem").write_text(in_pod(PODS[0], "cat venue/keys/operator.pem"))
         sh("kubectl delete secrets venue-keys venue-database venue-s3 venue-tls")
         sh(manual("sh", "kubectl create secret"))
         places = {name: {"url": f"s3://bucket/moved-{name}"} for name in ("files", "archive")}
-        edit_values(database={"url": new_database("third")}, service={}, **places)
+        edit_values(image="localhost/calx:1", database={"url": new_database("third")}, service={}, **places)
         sh(manual("sh", "--cascade=foreground").splitlines()[0])
         helm("upgrade")
         await_pods()
+        in_pod(PODS[0], "ls venue-of-*second*.zip")
         assert "frank" in operate("account list", PODS[2])
 
     def play(self, stage: str) -> None:

@@ -84,3 +84,9 @@ def new_database(name: str) -> str:
 def edit_values(**changes: object) -> None:
     file = Path("local.json")
     file.write_text(json.dumps((json.loads(file.read_text()) if file.exists() else LOCAL_VALUES) | changes))
+
+
+def write_single_values() -> None:
+    """The values of one pod without an archive."""
+    local = {key: LOCAL_VALUES[key] for key in ("image", "resources", "extraEnv")}
+    Path("single.json").write_text(json.dumps(local | {"insecureHttp": True}))

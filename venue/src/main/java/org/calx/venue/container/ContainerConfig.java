@@ -39,6 +39,8 @@ record ContainerConfig(VenueFolder folder, ContainerVariables variables) {
         Optional<String> database = variables.database().filter(_ -> !hasMovedStores);
         Optional<String> files = variables.files().filter(_ -> !hasMovedFiles);
         if (database.isPresent() || files.isPresent() || MoveRecord.read(folder).isSwitching()) {
+            // An archive that comes with the move is still empty, so a new build takes its backup now.
+            new UpgradeBackup(folder, variables, notices).takeIfDue();
             new Move(folder, notices).withRole(variables.role()).run(database, files, withPassword());
             includeLast();
             write(true, true);

@@ -47,11 +47,15 @@ record UpgradeBackup(VenueFolder folder, ContainerVariables variables, Consumer<
         if (others.contains(Release.version())) {
             return;
         }
-        if (Roster.sharesSettings(folder)
-                || ConfigFile.readWithAnyKeys(folder.config()).has("database")) {
+        // Named by the previous build's last start, so that a failed start of this one does not replace it.
+        long startS = Files.getLastModifiedTime(Release.file(folder)).to(TimeUnit.SECONDS);
+        Path file = Path.of(folder.path() + "-of-" + previous.get() + "-" + startS + ".zip");
+        boolean hasDatabase = Roster.sharesSettings(folder)
+                || ConfigFile.readWithAnyKeys(folder.config()).has("database");
+        if (hasDatabase && !Files.exists(file)) {
             verifyArchive();
         } else {
-            writeFile(previous.get());
+            writeFile(file);
         }
     }
 
@@ -71,10 +75,7 @@ record UpgradeBackup(VenueFolder folder, ContainerVariables variables, Consumer<
         }
     }
 
-    private void writeFile(String previous) throws IOException {
-        // Named by the previous build's last start, so that a failed start of this one does not replace it.
-        long startS = Files.getLastModifiedTime(Release.file(folder)).to(TimeUnit.SECONDS);
-        Path file = Path.of(folder.path() + "-of-" + previous + "-" + startS + ".zip");
+    private void writeFile(Path file) throws IOException {
         if (!Files.exists(file)) {
             Backup.writeLinked(folder, file);
         }
