@@ -65,9 +65,9 @@ def pod_ids() -> list[str]:
     return [pod["metadata"]["uid"] for pod in pods().values()]
 
 
-def await_pods() -> None:
+def await_pods(names: tuple[str, ...] = PODS) -> None:
     for condition in ("create", "condition=Ready"):
-        for name in reversed(PODS):
+        for name in reversed(names):
             sh(f"kubectl wait --for={condition} --timeout=15m pod/{name}")
     step("the pods are ready")
 
@@ -84,3 +84,9 @@ def new_database(name: str) -> str:
 def edit_values(**changes: object) -> None:
     file = Path("local.json")
     file.write_text(json.dumps((json.loads(file.read_text()) if file.exists() else LOCAL_VALUES) | changes))
+
+
+def write_single_values() -> None:
+    """The values of one pod without an archive."""
+    local = {key: LOCAL_VALUES[key] for key in ("image", "resources", "extraEnv")}
+    Path("single.json").write_text(json.dumps(local | {"insecureHttp": True}))
