@@ -77,6 +77,9 @@ public record JobFiles(Grid grid, FileStore files) {
                 notifyBuyer(job, isLost ? "outputs_lost" : "outputs_arrived");
             }
             job.undeliveredAttempt = isLost ? job.attempt : 0;
+            if (isLost && job.state == JobState.SUCCEEDED) {
+                grid.workloads.setResult(job, JobState.FAILED, job.message);
+            }
             stopWaiting(job);
         }
         sweep(job);

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.internal.FailureCause;
@@ -214,6 +215,12 @@ public final class Job extends Document {
     public boolean isDelivering() {
         return startedAttempt == attempt
                 && (loggedAttempt != attempt || !(outputs.isEmpty() && volumes.isEmpty()) && outputsAttempt != attempt);
+    }
+
+    /** Whether its agent has reported that something which this attempt wrote will never arrive. */
+    @Internal
+    public boolean hasLostFiles() {
+        return undeliveredAttempt == attempt && outputsAttempt == attempt && !areOutputsDeleted;
     }
 
     /** Whether it is in its account's queue, without a lease. */

@@ -30,6 +30,7 @@ import org.calx.grid.cli.Terminal;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
+import org.calx.grid.protocol.Work.JobState;
 import org.calx.model.ApiKey;
 import org.calx.provider.Disk;
 import org.calx.provider.storage.StorageRules;
@@ -210,6 +211,8 @@ class OutputsTest extends AgentTestBase {
         retryUntil(() -> engine.held().isEmpty() && isAgentEmpty() && !nodes().contains("draining"));
         assertThat(status().job().message().orElseThrow()).contains("not saved", "discarded");
         assertThat(notices()).contains("job 1.1 outputs_lost");
+        assertThat(status().job().state()).isEqualTo(JobState.FAILED);
+        assertThat(status().job().exitCode()).contains(0);
     }
 
     @Test

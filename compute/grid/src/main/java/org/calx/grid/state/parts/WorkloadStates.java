@@ -87,14 +87,18 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
         setResult(job, state, message);
         job.endedS = clock.nowS();
         if (!job.isCheck && job.instanceId == 0) {
-            Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state.name());
+            Notice ended = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(job.state.name());
             notifier.add(job.accountId, "job " + job.id, ended);
         }
     }
 
-    /** Sets how a job has ended. One without a number is a draft, which is stored when its table adds it. */
+    /**
+     * Sets how a job has ended. One that has lost files fails, whatever its exit code. One without a number is a draft, which is stored when
+     * its table adds it.
+     */
     public void setResult(Job job, JobState state, String message) {
-        (job.id == 0 ? job : transactions.changed(job)).state = state;
+        (job.id == 0 ? job : transactions.changed(job)).state =
+                state == JobState.SUCCEEDED && job.hasLostFiles() ? JobState.FAILED : state;
         job.message = message;
     }
 }
