@@ -61,6 +61,10 @@ final class Agent implements AutoCloseable {
 
     private long usageS;
     private long nowS;
+
+    /** The venue's own time at the last sync. The estimate {@link #nowS} can step back behind it, and so before a lease's start. */
+    private long syncedS;
+
     private int hurriedCycles;
     /** Whether the last sync failed, so that the venue may mean other leases by the same numbers. */
     private boolean isOutOfSync;
@@ -189,6 +193,7 @@ final class Agent implements AutoCloseable {
         Work.Update update = synced.update();
         boolean maySkip = journal.clock().isRehearsal() && venueS() - nowS <= Meter.MAX_UNWATCHED_S;
         journal.clock().observe(before, update.nowS(), clock.instant());
+        syncedS = update.nowS();
         if (maySkip) {
             meterSkippedTime();
         }
@@ -235,7 +240,7 @@ final class Agent implements AutoCloseable {
                         ? List.copyOf(journal.leases().values())
                         : plan.leases())
                 .stream()
-                        .filter(lease -> lease.startS() <= nowS && nowS < lease.endS())
+                        .filter(lease -> hasBegun(lease) && nowS < lease.endS())
                         .collect(Collectors.toMap(Assignment::leaseId, lease -> lease));
         Map<Long, String> gpuFaults = nodes.leaseFaults();
         deliveries.onGpuFaults(gpuFaults, nodes.checkedS(), nowS);
@@ -283,6 +288,10 @@ final class Agent implements AutoCloseable {
                         () -> deliveries.conclude(lease.leaseId(), serve(lease, own, gpuFaults.get(lease.leaseId()))));
             }
         }
+    }
+
+    private boolean hasBegun(Assignment lease) {
+        return lease.startS() <= (journal.leases().containsKey(lease.leaseId()) ? Math.max(nowS, syncedS) : nowS);
     }
 
     /** Also jobs that have left the plan: their last output often has the result. */

@@ -119,4 +119,12 @@ class AgentTest extends AgentTestBase {
         assertThat(view(job).state()).isEqualTo(JobState.CANCELLED);
         assertThat(folder.resolve("leases")).isEmptyDirectory();
     }
+
+    @Test
+    void aLeaseThatHasBegunStaysWhenTheEstimateOfTheVenuesTimeStepsBack() {
+        agentAheadS = -2;
+        cycle();
+        assertThat(now.getEpochSecond() + agentAheadS).isLessThan(lease.startS());
+        assertThat(engine.held()).containsExactly(lease.leaseId());
+    }
 }
