@@ -111,6 +111,7 @@ record Podman(Tools tools, Path store) implements Containers {
             int maxProcesses,
             GpuAccess gpus,
             Optional<Path> network,
+            HostNames names,
             boolean isYielding) {
         /** Of the usual 1,024. Free access to files gets little of a core that a paying tenant is using, yet enough to copy them. */
         static final int YIELDING_CPU_SHARES = 256;
@@ -179,9 +180,11 @@ record Podman(Tools tools, Path store) implements Containers {
     @Override
     public List<String> run(LocalRun run, Image image, Limits limits, Start start) {
         List<String> command = passing("3>&1", runner());
-        command.addAll(Sandbox.words("run --replace --rm --preserve-fds 1 --hostname calx --add-host calx:127.0.0.1"
+        command.addAll(Sandbox.words("run --replace --rm --preserve-fds 1 --add-host calx:127.0.0.1"
                 + " --security-opt label=disable --stop-timeout 0 --log-driver none --http-proxy=false --systemd false"
                 + " --workdir /work --entrypoint /bin/sh"));
+        with(command, "--hostname", limits.names().own());
+        limits.names().addresses().forEach((name, address) -> with(command, "--add-host", name + ":" + address));
         command.addAll(List.of(
                 "--user",
                 image.user(),

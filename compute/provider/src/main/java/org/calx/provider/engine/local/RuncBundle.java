@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits, Containers.Start start) {
     /** The denied calls are those that Docker's default profile keeps from a container, and that a user namespace does not. */
     private static final String BASE = """
-        {"ociVersion": "1.0.2", "hostname": "calx",
+        {"ociVersion": "1.0.2",
          "process": {"cwd": "/work"},
          "mounts": [
           {"destination": "/proc", "type": "proc", "source": "proc", "options": ["nosuid", "noexec", "nodev"]},
@@ -50,6 +50,7 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
 
     ObjectNode spec() {
         ObjectNode spec = (ObjectNode) JsonMapper.shared().readTree(BASE);
+        spec.put("hostname", limits.names().own());
         spec.putObject("root").put("path", start.root().toString());
         process(spec.withObjectProperty("process"));
         ObjectNode linux = spec.withObjectProperty("linux")
@@ -132,7 +133,7 @@ record RuncBundle(Path folder, String cgroup, Image image, Podman.Limits limits,
             mount(mounts, "sysfs", "sysfs", "/sys", READ_ONLY);
         }
         List<String> volumes = new ArrayList<>(start.volumes());
-        Map<String, String> etc = Sandbox.etc(0);
+        Map<String, String> etc = Sandbox.etc(0, limits.names());
         for (String name : List.of("hosts", "resolv.conf")) {
             Disk.writePublic(folder.resolve(name), etc.get(name));
             volumes.add(folder.resolve(name) + ":/etc/" + name + ":ro");

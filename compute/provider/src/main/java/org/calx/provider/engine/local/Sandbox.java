@@ -57,11 +57,16 @@ public final class Sandbox {
         return command;
     }
 
+    /** Replaces the host name in a {@link #command}. */
+    static void rename(List<String> command, HostNames names) {
+        command.set(command.indexOf("--hostname") + 1, names.own());
+    }
+
     /** The files of {@code /etc} that name the tenant and its machine, by name. */
-    static Map<String, String> etc(long uid) {
+    static Map<String, String> etc(long uid, HostNames names) {
         return Map.of(
                 "hosts",
-                "127.0.0.1 localhost calx\n::1 localhost\n",
+                names.hostsFile(),
                 "passwd",
                 "calx:x:" + uid + ":" + uid + "::/work:" + Login.SHELL + "\n",
                 "group",

@@ -150,6 +150,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
                 machine.maxProcesses() * cores.size(),
                 gpus,
                 networks().open(run, peers(run), adapters(run, units)),
+                HostNames.of(peers(run)),
                 units.isEmpty());
         Image image = imageId == null ? HostImage.create(home.getParent().getParent()) : containers.inspect(imageId);
         if (imageId != null && run.diskId().isEmpty()) {
@@ -372,11 +373,13 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     private List<String> sandbox(
             LocalRun run, Path files, Workspace space, List<Integer> units, Optional<Path> network) {
         Path etc = Disk.folder(Disk.folder(run.folder(), "rwx------").resolve("etc"), "rwxr-xr-x");
+        HostNames names = HostNames.of(peers(run));
         if (Disk.list(etc).isEmpty()) {
-            Sandbox.etc(space.uid() == null ? Machine.uid() : space.uid())
+            Sandbox.etc(space.uid() == null ? Machine.uid() : space.uid(), names)
                     .forEach((name, text) -> Disk.writePublic(etc.resolve(name), text));
         }
         List<String> command = Sandbox.command(tools, files, space.work(), etc, machine.gpusOf(units), network);
+        Sandbox.rename(command, names);
         command.addAll(List.of("--ro-bind-try", login(run).folder().toString(), Login.FOLDER));
         command.addAll(
                 List.of("--bind", space.shared().toString(), "/lease", "--setenv", "CALX_LEASE_FOLDER", "/lease"));

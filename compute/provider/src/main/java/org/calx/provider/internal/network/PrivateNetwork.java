@@ -4,8 +4,9 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
@@ -27,15 +28,25 @@ public record PrivateNetwork(int id, int port, List<String> hosts, int rank) {
     private static final String SUBNET = "10.0.4.";
     private static final int HEADER_BYTES = 50;
 
+    /** The host name of a rank. */
+    public static String hostName(int rank) {
+        return "node-" + rank;
+    }
+
+    /** The address of each of the job's nodes, by its host name. */
+    public Map<String, String> addresses() {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        IntStream.range(0, hosts.size()).forEach(node -> addresses.put(hostName(node), SUBNET + (node + 1)));
+        return addresses;
+    }
+
     /** The shell commands that give a job its rank and the addresses of its nodes. */
     public String exports() {
-        String addresses = IntStream.rangeClosed(1, hosts.size())
-                .mapToObj(node -> SUBNET + node)
-                .collect(Collectors.joining(" "));
+        String addresses = String.join(" ", addresses().values());
         return """
             export CALX_NODE_RANK=%d CALX_NODE_IPS='%s' PET_LOCAL_ADDR=%s
             export NCCL_SOCKET_IFNAME=%4$s GLOO_SOCKET_IFNAME=%4$s TP_SOCKET_IFNAME=%4$s
-            # The host name resolves to loopback, so torchrun's c10d backend cannot find out which node serves its store.
+            # This spares torchrun's c10d backend the guess of which node serves its store.
             [ $CALX_NODE_RANK != 0 ] || export PET_RDZV_CONF="${PET_RDZV_CONF-is_host=1}"
             """.formatted(rank, addresses, SUBNET + (rank + 1), INTERFACE);
     }

@@ -108,6 +108,19 @@ class ClusterEngineTest {
     }
 
     @Test
+    void eachNodeHasItsOwnNameAndAddress() throws Exception {
+        TwoServers.run(tools, folder, machine, head -> {
+            Engine engine = head.get();
+            Job job = job(1, "echo $(getent hosts $(uname -n)) knows $(getent hosts node-$((1 - NODE_RANK)))");
+            submit(engine, hold(engine, 1, 1), job, null);
+            awaitEnd(engine);
+            assertThat(log(engine, job).lines())
+                    .containsExactlyInAnyOrder(
+                            "10.0.4.1 node-0 knows 10.0.4.2 node-1", "10.0.4.2 node-1 knows 10.0.4.1 node-0");
+        });
+    }
+
+    @Test
     void everyRanksFilesAreSavedAndTheLossOfOneRanksIsReported() throws Exception {
         TwoServers.run(tools, folder, machine, head -> {
             Engine engine = head.get();
@@ -234,14 +247,18 @@ class ClusterEngineTest {
         TwoServers.run(tools, folder, machine, head -> {
             Engine engine = head.get();
             Assignment lease = hold(engine, 1, 1);
-            Job job = job(
-                    1, "echo $NODE_RANK /sys/class/net/c* $PET_RDZV_CONF; mkdir out; echo $NODE_RANK >out/$NODE_RANK");
+            Job job = job(1, """
+                read -r own </proc/sys/kernel/hostname
+                while read -r address name _; do [ "$name" != $own ] || found=$found$address; done </etc/hosts
+                echo $NODE_RANK $own $found /sys/class/net/c* $PET_RDZV_CONF
+                mkdir out; echo $NODE_RANK >out/$NODE_RANK
+                """);
             Disk.write(engine.inbox(job.key()).resolve("outputs"), "out\n");
             submit(engine, lease, job, TrialImage.NAME);
             awaitEnd(engine);
             assertThat(contents(engine, job, 0)).isEqualTo("0\n1\n");
             assertThat(log(engine, job).lines())
-                    .containsExactlyInAnyOrder("0 /sys/class/net/calx0 is_host=1", "1 /sys/class/net/calx0");
+                    .containsExactlyInAnyOrder("0 node-0 10.0.4.1 /sys/class/net/calx0 is_host=1", "1 node-1 10.0.4.2 /sys/class/net/calx0");
         });
     }
 
