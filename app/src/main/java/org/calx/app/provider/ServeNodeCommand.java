@@ -1,8 +1,12 @@
 package org.calx.app.provider;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.network.VerbsLibraries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,6 +40,13 @@ final class ServeNodeCommand implements Runnable {
     @Option(names = "--roce", description = "Give jobs on whole servers the RoCE adapters too.")
     private boolean hasRoce;
 
+    @Option(
+            names = "--rdma",
+            split = ",",
+            paramLabel = "ADAPTER",
+            description = "The only RDMA adapters that jobs get, such as mlx5_0,mlx5_1. Default: all for InfiniBand.")
+    private List<String> adapters = new ArrayList<>();
+
     @Mixin
     private VmOption vm;
 
@@ -44,7 +55,15 @@ final class ServeNodeCommand implements Runnable {
         if (cores < 0) {
             throw new UserError(ExitCode.USAGE, "--cores must be positive");
         }
+        if (hasRoce && !adapters.isEmpty()) {
+            throw new UserError(ExitCode.USAGE, "--rdma names RoCE adapters too; leave out --roce");
+        }
+        if (!adapters.isEmpty() && !VerbsLibraries.areIn(Path.of("/"))) {
+            throw new UserError(
+                    ExitCode.UNAVAILABLE, "--rdma needs the libraries for verbs; install ibverbs-providers");
+        }
         options.with(provider -> {
+            new RdmaAdapters(provider.tools(), provider.folder()).name(adapters);
             gradeImage
                     .applyTo(provider)
                     .serve(

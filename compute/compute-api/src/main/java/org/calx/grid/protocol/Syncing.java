@@ -3,6 +3,7 @@ package org.calx.grid.protocol;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.annotation.Internal;
 import org.calx.service.method.Field;
 
 /** The call that an agent repeats: it says what it cannot deliver, and gets its work. It extends {@link Work.GetWork}. */
@@ -48,6 +49,10 @@ public final class Syncing {
 
     /** The feature of running each job and login in a virtual machine. */
     public static final String VM = "vm";
+
+    /** The feature of giving a job on several whole nodes RDMA adapters, with their libraries. */
+    @Internal
+    public static final String RDMA = "rdma";
 
     /** The feature of having {@link #ENTRY_POINT_PROGRAM} in a job's image. */
     public static final String ENTRY_POINT = "entry-point";

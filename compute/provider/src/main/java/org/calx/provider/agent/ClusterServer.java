@@ -25,6 +25,7 @@ import org.calx.provider.internal.cluster.ClusterSettings;
 import org.calx.provider.internal.cluster.ServerHardware;
 import org.calx.provider.internal.cluster.ServerListener;
 import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.network.VerbsLibraries;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.telemetry.Report;
 import org.calx.provider.telemetry.ToolOutput;
@@ -75,10 +76,13 @@ final class ClusterServer implements ServerHardware {
             if (vm != null) {
                 new KernelChoice(tools, folder).set(site, vm);
             }
-            if (hasRoce && new Hypervisor(tools, folder).isOn()) {
-                throw new UserError(ExitCode.USAGE, "--roce needs --no-vm, because guests get no adapters");
+            boolean hasGuests = new Hypervisor(tools, folder).isOn();
+            RdmaAdapters adapters = new RdmaAdapters(tools, folder);
+            if ((hasRoce || !adapters.names().isEmpty()) && hasGuests) {
+                throw new UserError(
+                        ExitCode.USAGE, (hasRoce ? "--roce" : "--rdma") + " needs --no-vm, because guests get no adapters");
             }
-            new RdmaAdapters(tools, folder).allowRoce(hasRoce);
+            adapters.allowRoce(hasRoce);
             Provider.require(engine.checks());
             new DiskQuota(tools, folder).save();
             if (engine.held().isEmpty()) {
@@ -86,6 +90,9 @@ final class ClusterServer implements ServerHardware {
             }
             features.addAll(OF_GUESTS);
             features.retainAll(engine.features());
+            if (!adapters.devices().isEmpty() && VerbsLibraries.areIn(Path.of("/")) && !hasGuests) {
+                features.add(Syncing.RDMA);
+            }
             features.removeAll(Proofs.failures(folder).keySet());
             new ServerListener(engine, this, new LocalProver(tools, folder, site, (LocalEngine) engine), folder)
                     .serve(socket, keyFile, onReady);

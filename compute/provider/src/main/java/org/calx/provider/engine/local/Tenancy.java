@@ -20,6 +20,7 @@ import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
 import org.calx.provider.internal.network.PrivateNetwork;
 import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.network.VerbsLibraries;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.internal.vm.Vfio;
 
@@ -161,6 +162,9 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         }
         Layer layer = layer(run, space);
         layer.mount(image, space.layer(), !tools.environment().containsKey(Layer.NO_ID_MAPPING));
+        if (!rdmaDevices(run, units).isEmpty()) {
+            gpus.mounts().putAll(VerbsLibraries.mountsFor(tools, layer.root()));
+        }
         Path scripts = login(run).create();
         ImageAdditions additions = new ImageAdditions(layer.root(), image, space.ids());
         additions.writeLayer(limits.groupsInside());

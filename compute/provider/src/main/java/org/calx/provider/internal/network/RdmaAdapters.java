@@ -1,17 +1,19 @@
 package org.calx.provider.internal.network;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.internal.DriverRoot;
 
 /**
- * The host's RDMA adapters that jobs may use: InfiniBand, and RoCE if the provider allows it.
+ * The host's RDMA adapters that jobs may use: those that the provider names. Without names, InfiniBand, and RoCE if the provider allows it.
  *
  * @param agentFolder where that choice is kept
  */
@@ -30,6 +32,26 @@ public record RdmaAdapters(Tools tools, Path agentFolder) {
             ip rule add priority 10 to 100.%2$d.0.0/16 lookup main
             """;
 
+    /** In the product data of the bridge through which a board manages its NVSwitches. */
+    private static final String SWITCH_MANAGER = "SMDL=SW_MNG";
+
+    private static final int MAX_PRODUCT_DATA_BYTES = 2_048;
+
+    /** Saves the only adapters that jobs get, and fails if the host lacks one. An empty list leaves the choice to {@link #allowRoce}. */
+    public void name(List<String> names) {
+        List<String> present = usable().map(this::nameOf).toList();
+        names.stream().filter(name -> !present.contains(name)).findFirst().ifPresent(name -> {
+            throw new ToolException("--rdma names " + name + ", but the adapters that jobs can get are " + present);
+        });
+        Disk.folder(agentFolder, "rwx------");
+        Disk.save(namesFile(), names);
+    }
+
+    /** The adapters that the provider has named. */
+    public List<String> names() {
+        return Disk.load(namesFile(), String[].class).map(List::of).orElse(List.of());
+    }
+
     /** Saves whether jobs get RoCE adapters, and fails if they should but the host has none. */
     public void allowRoce(boolean isAllowed) {
         Disk.save(choice(), isAllowed);
@@ -40,15 +62,28 @@ public record RdmaAdapters(Tools tools, Path agentFolder) {
 
     /** The device files for verbs, by their paths in a job. Those that manage the fabric are never among them. */
     public Map<String, Path> devices() {
+        List<String> names = names();
+        boolean hasRoce = Disk.load(choice(), Boolean.class).orElse(false);
         Map<String, Path> devices = new TreeMap<>();
-        for (Path device : Disk.list(DriverRoot.of(tools).resolve("dev/infiniband"))) {
-            if (hasLink(device, "InfiniBand")
-                    || hasLink(device, "Ethernet")
-                            && Disk.load(choice(), Boolean.class).orElse(false)) {
-                devices.put("/dev/infiniband/" + device.getFileName(), device);
-            }
-        }
+        usable().filter(device ->
+                        names.isEmpty() ? hasRoce || hasLink(device, "InfiniBand") : names.contains(nameOf(device)))
+                .forEach(device -> devices.put("/dev/infiniband/" + device.getFileName(), device));
         return devices;
+    }
+
+    private Stream<Path> usable() {
+        return Disk.list(DriverRoot.of(tools).resolve("dev/infiniband")).stream()
+                .filter(device -> hasLink(device, "InfiniBand") || hasLink(device, "Ethernet"))
+                .filter(device -> !managesSwitches(device));
+    }
+
+    private boolean managesSwitches(Path device) {
+        try {
+            byte[] data = Disk.read(attribute(device, "device/vpd"), 0, MAX_PRODUCT_DATA_BYTES);
+            return new String(data, StandardCharsets.ISO_8859_1).contains(SWITCH_MANAGER);
+        } catch (ToolException hasNoProductData) {
+            return false;
+        }
     }
 
     /** Gives a job a macvlan on each RoCE adapter, since a process sees only the RoCE addresses of its own network namespace. */
@@ -78,9 +113,21 @@ public record RdmaAdapters(Tools tools, Path agentFolder) {
     }
 
     private Optional<String> readPort(Path device, String attribute) {
-        Path classes = DriverRoot.of(tools).resolve("sys/class");
-        return Disk.text(classes.resolve("infiniband_verbs/" + device.getFileName() + "/ibdev"))
-                .flatMap(name -> Disk.text(classes.resolve("infiniband/" + name + "/ports/1/" + attribute)));
+        return Disk.text(attribute(device, "ports/1/" + attribute));
+    }
+
+    private Path attribute(Path device, String path) {
+        return DriverRoot.of(tools).resolve("sys/class/infiniband/" + nameOf(device) + "/" + path);
+    }
+
+    /** As {@code ibv_devices} prints it; empty for a device that is not for verbs. */
+    private String nameOf(Path device) {
+        Path file = DriverRoot.of(tools).resolve("sys/class/infiniband_verbs/" + device.getFileName() + "/ibdev");
+        return Disk.text(file).orElse("");
+    }
+
+    private Path namesFile() {
+        return agentFolder.resolve("rdma.json");
     }
 
     private Path choice() {

@@ -31,6 +31,7 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.TrialImage;
 import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.network.VerbsLibraries;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Poll;
@@ -182,8 +183,7 @@ class ClusterEngineTest {
     }
 
     /** The adapters are null devices. */
-    @Test
-    void wholeNodesHaveTheirInfiniBandDevicesAndRoceIfAllowed() throws Exception {
+    private void createAdapters() {
         tools.run(List.of("sh", "-es", folder.toString()), """
             cd "$1"; mkdir -p dev/infiniband
             for device in uverbs0 uverbs1 umad0; do mknod -m 666 dev/infiniband/$device c 1 3; done
@@ -193,6 +193,11 @@ class ClusterEngineTest {
               mkdir -p $port/gid_attrs/ndevs; echo eth0 >$port/gid_attrs/ndevs/0
             done
             """);
+    }
+
+    @Test
+    void wholeNodesHaveTheirInfiniBandDevicesAndRoceIfAllowed() throws Exception {
+        createAdapters();
         TwoServers.run(tools.with("CALX_DRIVER_ROOT", folder.toString()), folder, machine, head -> {
             Engine engine = head.get();
             Job job = job(1, "ls /dev/infiniband");
@@ -259,6 +264,22 @@ class ClusterEngineTest {
             assertThat(contents(engine, job, 0)).isEqualTo("0\n1\n");
             assertThat(log(engine, job).lines())
                     .containsExactlyInAnyOrder("0 node-0 10.0.4.1 /sys/class/net/calx0 is_host=1", "1 node-1 10.0.4.2 /sys/class/net/calx0");
+        });
+    }
+
+    @Test
+    void aContainerWithAdaptersHasTheLibrariesForVerbs() throws Exception {
+        assumeTrue(
+                VerbsLibraries.areIn(Path.of("/")) && tools.find("podman").isPresent(),
+                "needs Podman and ibverbs-providers");
+        createAdapters();
+        TwoServers.run(tools.with("CALX_DRIVER_ROOT", folder.toString()), folder, machine, head -> {
+            Engine engine = head.get();
+            // The loader fails, or complains, unless it finds the library and all that it needs.
+            Job job = job(1, "LD_PRELOAD=libibverbs.so.1 /bin/sh -c 'echo /dev/infiniband/* /etc/libibverbs.d/mlx5*'");
+            submit(engine, hold(engine, 1, 2), job, TrialImage.NAME);
+            awaitEnd(engine);
+            assertThat(log(engine, job)).isEqualTo("/dev/infiniband/uverbs0 /etc/libibverbs.d/mlx5.driver\n".repeat(2));
         });
     }
 
