@@ -26,6 +26,7 @@ _FIELDS = {
     "DRIVER": "driver",
     "CUDA": "cuda",
     "PROCESSOR": "processor",
+    "INTERCONNECT": "interconnect",
 }
 
 
@@ -38,6 +39,7 @@ def describe(client: Client, model: str | None) -> str:
         _output.table(",".join(_FIELDS), [_row(dict(offer)) for offer in offers]),
         f"Prices in {client.send(grid.get_info())['currency']} per GPU-hour, or per core-hour for CPU.",
         "Carbon in g/kWh. Cores, and memory and disk in GiB, come with each GPU or core.",
+        "Only a rate in INTERCONNECT was measured.",
     ]
     providers = {offer["provider"] for offer in offers}
     for cluster in client.send(grid.get_features()):

@@ -20,7 +20,7 @@ import org.calx.service.method.NoParams;
 /** Prints what is offered. */
 record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
     private static final String HEADER =
-            "MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER,CORES,MEMORY,DISK,INTERNET,OWN KERNEL,ARCHITECTURE,DRIVER,CUDA,PROCESSOR";
+            "MODEL,GRADE,REGION,FREE,PRICE,SPOT,GUARANTEED,GREEN,CARBON,PROVIDER,CORES,MEMORY,DISK,INTERNET,OWN KERNEL,ARCHITECTURE,DRIVER,CUDA,PROCESSOR,INTERCONNECT";
 
     void print(Optional<String> model) {
         List<Sizing.Offer> offers = rpc.list("public/grid.get_prices", new OfferFilter(model), Sizing.Offer.class);
@@ -32,6 +32,7 @@ record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
                                 + client.info().currency()
                                 + " per GPU-hour, or per core-hour for CPU. Carbon in g/kWh."
                                 + " Cores, and memory and disk in GiB, come with each GPU or core."
+                                + " Only a rate in INTERCONNECT was measured."
                                 + CommissionNote.of(rpc) + features(offers));
     }
 
@@ -57,7 +58,8 @@ record PriceList(Rpc rpc, BuyerClient client, Terminal terminal) {
                 has.gpuArchitecture(),
                 has.driver(),
                 cuda(has),
-                has.processor());
+                has.processor(),
+                offer.interconnect());
     }
 
     private static String cuda(Needing.Platform has) {

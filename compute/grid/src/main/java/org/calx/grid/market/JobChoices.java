@@ -82,7 +82,7 @@ record JobChoices(JobMatcher machines, int buyer, Set<String> needs, int nodes, 
     }
 
     private static boolean hasFabric(Cluster cluster) {
-        return !cluster.interconnect.matches("(?i)none|ethernet|tcp .*");
+        return !cluster.network().matches("(?i)none|ethernet|tcp .*");
     }
 
     /** The numbers of GPUs or cores that are worth asking for. */

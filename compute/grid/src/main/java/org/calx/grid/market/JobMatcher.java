@@ -105,12 +105,13 @@ record JobMatcher(Grid grid, Matcher matcher, FailedStarts failedStarts) {
     /** What a cluster cannot do, as the end of a sentence. */
     static String lacking(Cluster cluster, Set<String> needs) {
         return needs.stream()
-                .filter(need -> !Needs.isOfNode(need) && !cluster.features.contains(need))
+                .filter(need -> !Needs.isOfNode(need) && !cluster.supports(need))
                 .map(need -> switch (need) {
                     case Syncing.IMAGE -> "runs buyers' images";
                     case Batching.SHARED_VOLUMES -> "shares volumes, and adds local files to them";
                     case Syncing.OWN_KERNEL -> "gives each tenant its own kernel";
                     case Syncing.VM -> "runs virtual machines";
+                    case Syncing.RDMA -> "gives jobs RDMA adapters";
                     case Syncing.S3 -> "moves data to and from S3";
                     case Syncing.ENTRY_POINT -> "runs an image's entry point";
                     case Syncing.PORTS -> "gives ports URLs";

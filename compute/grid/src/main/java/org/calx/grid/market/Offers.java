@@ -101,7 +101,7 @@ public final class Offers {
                                 standardUnits(nodes),
                                 cluster.region,
                                 cluster.name,
-                                cluster.interconnect,
+                                cluster.network(),
                                 cluster.simulated,
                                 nodes.stream()
                                         .mapToInt(node -> node.spec.units())
@@ -181,7 +181,7 @@ public final class Offers {
                         standardUnits(nodes),
                         cluster.region,
                         provider,
-                        cluster.interconnect,
+                        cluster.network(),
                         cluster.simulated,
                         0,
                         part.gpus(),

@@ -38,6 +38,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.service.GridService;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Needs;
 import org.calx.grid.state.Table;
 import org.calx.service.ServiceMethods;
 import org.calx.service.method.NoParams;
@@ -146,7 +147,7 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                         new NoParams(),
                         new Features("north-1", List.of(Syncing.FILES, Syncing.IMAGE))),
                 (_, _) -> service.grid.clusters.open().stream()
-                        .map(cluster -> new Features(cluster.name, List.copyOf(cluster.features)))
+                        .map(cluster -> new Features(cluster.name, Needs.offeredBy(cluster)))
                         .toList());
         methods.stored(
                 command(

@@ -9,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.calx.annotation.Internal;
 import org.calx.grid.protocol.Enrolment.Price;
+import org.calx.grid.protocol.Syncing;
 
 /** The machines behind one agent: one engine, one region and one interconnect. */
 public final class Cluster extends Document {
@@ -92,6 +94,21 @@ public final class Cluster extends Document {
     /** Whether a lease may span its nodes. */
     public boolean hasInterconnect() {
         return !"none".equalsIgnoreCase(interconnect);
+    }
+
+    /** Whether its jobs may use a feature. Slurm and Kubernetes pass on the adapters of the fabric that their provider has stated. */
+    @Internal
+    public boolean supports(String feature) {
+        return features.contains(feature)
+                || Syncing.RDMA.equals(feature)
+                        && engine.matches("slurm|kubernetes")
+                        && interconnect.matches("(?i)(infiniband|roce).*");
+    }
+
+    /** What joins the nodes of a job, as offers state it. */
+    @Internal
+    public String network() {
+        return features.contains(Syncing.RDMA) ? Syncing.RDMA + ", " + interconnect : interconnect;
     }
 
     @Override

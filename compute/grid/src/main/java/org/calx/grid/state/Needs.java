@@ -26,7 +26,7 @@ public final class Needs {
     private static final int MAX_CHARS = 100;
     private static final String GPU = "(" + String.join("|", Platforms.gpuNames()) + ")";
     private static final Pattern STATED = Pattern.compile(
-            "network|own-kernel|vm|proved|unchecked|(cuda|driver)[<>]=\\d{1,4}(\\.\\d{1,4}){0,2}|processor=(amd64|arm64)|gpu!?="
+            "network|own-kernel|vm|rdma|proved|unchecked|(cuda|driver)[<>]=\\d{1,4}(\\.\\d{1,4}){0,2}|processor=(amd64|arm64)|gpu!?="
                     + GPU + "(/" + GPU + ")*");
 
     private Needs() {}
@@ -74,7 +74,20 @@ public final class Needs {
 
     /** Whether a cluster has the features among these needs. */
     public static boolean areMetBy(Cluster cluster, Collection<String> needs) {
-        return needs.stream().allMatch(need -> isOfNode(need) || cluster.features.contains(need));
+        return needs.stream().allMatch(need -> isOfNode(need) || cluster.supports(need));
+    }
+
+    /** A cluster's features, with {@code proved} if that holds for all its nodes. Its agent cannot claim that one. */
+    public static List<String> offeredBy(Cluster cluster) {
+        Set<String> offered = new TreeSet<>(cluster.features);
+        offered.remove(PROVED);
+        if (cluster.supports(Syncing.RDMA)) {
+            offered.add(Syncing.RDMA);
+        }
+        if (!cluster.nodes.isEmpty() && cluster.nodes.values().stream().allMatch(node -> areMetBy(node, Set.of(PROVED)))) {
+            offered.add(PROVED);
+        }
+        return List.copyOf(offered);
     }
 
     /** Whether a node and its cluster meet all of them. */
@@ -113,13 +126,14 @@ public final class Needs {
     }
 
     private static Optional<String> unmetFeature(Cluster cluster, String need) {
-        return cluster.features.contains(need)
+        return cluster.supports(need)
                 ? Optional.empty()
                 : Optional.of("it needs " + need + ", and the provider "
                         + switch (need) {
                             case Syncing.NETWORK -> "gives no internet access";
                             case Syncing.OWN_KERNEL -> "gives tenants no kernel of their own";
                             case Syncing.VM -> "runs no virtual machines";
+                            case Syncing.RDMA -> "gives jobs no RDMA adapters";
                             default -> "does not support that";
                         });
     }

@@ -15,22 +15,27 @@ import java.util.function.Supplier;
 import org.calx.grid.MarketTestBase;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.api.Renting.OfferFilter;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.Tasks;
 import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
+import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.JobState;
+import org.calx.grid.service.GridService;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Digests;
 import org.calx.model.AccountStatus;
 import org.calx.model.ApiKey;
 import org.calx.service.method.Caller;
+import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.Test;
 
 /** Where a job file runs, and what a preempted job costs. */
@@ -148,6 +153,35 @@ class TasksTest extends MarketTestBase {
         assertThat(sync("cluster-1", Syncing.SSH).sessions())
                 .extracting(Syncing.Session::publicKey)
                 .containsExactly("ssh-ed25519 colleague");
+    }
+
+    /** Joins a cluster of two plain servers, and returns its name. */
+    private String servers(int seller, String price) {
+        market.cluster(seller, 2, price, 0);
+        Cluster cluster = List.copyOf(((GridService) market.grid.service).grid.clusters.open())
+                .getLast();
+        cluster.engine = "servers";
+        cluster.interconnect = "tcp 9.4 Gbit/s";
+        return cluster.name;
+    }
+
+    @Test
+    void aJobThatNeedsRdmaPassesOverCheaperEthernetAndOffersShowWhichIsWhich() {
+        sync(servers(SELLER, "2.00"), Syncing.RANKS, "proved");
+        String file = "resources: {accelerators: 'H100:8'}\nnum_nodes: 2\nneeds: [rdma]\nrun: train\n";
+        assertThatThrownBy(() -> run(file)).hasMessageContaining("RDMA");
+
+        sync(servers(RIVAL, "3.00"), Syncing.RANKS, Syncing.RDMA);
+
+        Rpc anyone = market.as(Caller.ANONYMOUS);
+        assertThat(anyone.list("public/grid.get_prices", new OfferFilter(Optional.empty()), Sizing.Offer.class))
+                .extracting(sized -> sized.offer().interconnect())
+                .containsExactly("tcp 9.4 Gbit/s", "rdma, tcp 9.4 Gbit/s");
+        assertThat(anyone.list("public/grid.get_features", new NoParams(), Tasks.Features.class))
+                .as("no agent can call itself proved")
+                .extracting(Tasks.Features::features)
+                .containsExactly(List.of("ranks"), List.of("ranks", "rdma"));
+        assertThat(market.lease(ALICE, run(file).leaseId()).provider()).isEqualTo("cluster-2");
     }
 
     @Test
