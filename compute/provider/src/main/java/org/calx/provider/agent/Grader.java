@@ -95,7 +95,7 @@ record Grader(Tools tools, Path folder, Site site) {
         Probe probe = site.probe(tools, folder);
         if (probe instanceof ClusterProbe(ClusterEngine engine)) {
             engine.nodes().stream()
-                    .filter(node -> node.availability() == Engine.Availability.UP)
+                    .filter(node -> node.availability() == Engine.Availability.UP && !engine.isRented(node.name()))
                     .forEach(node -> engine.hardware(node.name()).measure(dueS));
         } else if (probe instanceof LocalProbe
                 && (dueS == Long.MAX_VALUE

@@ -122,7 +122,7 @@ public record Provider(Tools tools, Path folder) {
         require(engine.checks());
         new GpuChoice(tools, folder).save(engine);
         Proofs.setSimulated(folder, listing.simulated());
-        if (engine.held().isEmpty()) {
+        if (engine.held().isEmpty() && !"servers".equals(site.engineName(folder))) {
             SelfTest.trial(site.trialEngine(tools, folder)).ifPresent(reason -> {
                 throw new UserError(ExitCode.UNAVAILABLE, reason + "; buyers' jobs would fail in the same way");
             });

@@ -23,6 +23,7 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.DriverRoot;
 import org.calx.provider.internal.challenge.Prover;
 import org.calx.provider.internal.cluster.ClusterEngine;
+import org.calx.provider.internal.cluster.ClusterSettings;
 
 /** An agent on its own thread. A lock keeps a second one out of its folder. */
 public final class RunningAgent implements AutoCloseable {
@@ -94,7 +95,7 @@ public final class RunningAgent implements AutoCloseable {
                     agent.stamps().requireCurrent(link, session.leaseId());
                     return sshd(engine, session);
                 })) {
-            serve(agent, relay, engine, provider, site, vacate);
+            serve(agent, relay, engine, provider, site, link, vacate);
         } finally {
             attester.ifPresent(Thread::interrupt);
             heartbeats.interrupt();
@@ -109,7 +110,7 @@ public final class RunningAgent implements AutoCloseable {
         }
     }
 
-    private void serve(Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, boolean vacate)
+    private void serve(Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, Link link, boolean vacate)
             throws InterruptedException {
         long renewalNs = Environment.nanoTime();
         long retryNs = renewalNs;
@@ -140,6 +141,9 @@ public final class RunningAgent implements AutoCloseable {
                 retryNs = Environment.nanoTime() + (isProven && !agent.nodes().hasVoided() ? 0 : RETRY_NS);
             }
             synchronized (engineLock) {
+                if (engine instanceof ClusterEngine cluster && !isBusy(agent)) {
+                    followServers(agent, cluster, provider.folder(), link);
+                }
                 agent.cycle();
                 responder.ifPresent(ChallengeResponder::start);
                 responder.ifPresent(each -> each.follow(agent.nodes()));
@@ -154,6 +158,16 @@ public final class RunningAgent implements AutoCloseable {
         for (int cycles = 0; vacate && !agent.isIdle() && cycles < MAX_VACATE_CYCLES; cycles++) {
             agent.vacate();
             Waits.sleep(SHORT_PAUSE_MS);
+        }
+    }
+
+    /** Follows a {@code join} that has changed the list of servers. */
+    private void followServers(Agent agent, ClusterEngine cluster, Path folder, Link link) {
+        if (cluster.follow(ClusterSettings.load(folder).orElseThrow())) {
+            agent.forgetFeatures();
+            agent.nodes().forgetInventory();
+            responder.ifPresent(ChallengeResponder::close);
+            responder = Optional.of(new ChallengeResponder(link, cluster.provers()));
         }
     }
 

@@ -31,6 +31,9 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
     /** Above every lease of a venue. */
     static final long LEASE_ID = 999_999_999_999L;
 
+    /** Has no units, like access to a disk, so that it can run beside tenants. */
+    static final long SHARING_LEASE_ID = 999_999_999_990L;
+
     /** Enough to pull an image of several gigabytes. */
     private static final long MAX_S = 3_600;
 
@@ -144,6 +147,10 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
         return new String(engine.log(job.key(), 0, MAX_OUTPUT_BYTES), UTF_8).strip();
     }
 
+    private static int units(Engine.Node node) {
+        return node.gpus() > 0 ? node.gpus() : node.cores();
+    }
+
     private <T> T withJob(String script, long maxS, Function<Job, T> work) {
         long nowS = Instant.now().getEpochSecond();
         Assignment lease = new Assignment(
@@ -151,7 +158,7 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
                 "selftest",
                 nodes.getFirst().gpus() > 0 ? "GPU" : Enrolment.CPU,
                 nodes.stream()
-                        .map(node -> new Slot(node.name(), node.gpus() > 0 ? node.gpus() : node.cores()))
+                        .map(node -> new Slot(node.name(), leaseId == SHARING_LEASE_ID ? 0 : units(node)))
                         .toList(),
                 nowS,
                 nowS + 2 * maxS,

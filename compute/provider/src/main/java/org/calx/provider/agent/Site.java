@@ -77,7 +77,7 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     private Engine engine(Tools tools, Path folder, Path leases) {
-        Optional<ClusterSettings> cluster = Disk.load(ClusterSettings.file(folder), ClusterSettings.class);
+        Optional<ClusterSettings> cluster = ClusterSettings.load(folder);
         if (cluster.isPresent()) {
             return new ClusterEngine(tools, folder.resolve("leases"), cluster.get());
         }

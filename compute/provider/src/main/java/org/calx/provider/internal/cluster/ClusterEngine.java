@@ -38,10 +38,10 @@ public final class ClusterEngine implements Engine {
 
     private final Tools tools;
     private final Path folder;
-    private final ClusterSettings settings;
     private final Placements placements;
     private final Map<String, Server> servers = new TreeMap<>();
     private final Map<JobKey, List<Future<?>>> copies = new HashMap<>();
+    private ClusterSettings settings;
     /** Null unless jobs may connect to the internet. */
     private List<String> blocked;
 
@@ -49,11 +49,30 @@ public final class ClusterEngine implements Engine {
     public ClusterEngine(Tools tools, Path folder, ClusterSettings settings) {
         this.tools = tools;
         this.folder = folder;
-        this.settings = settings;
         placements = new Placements(folder.resolve("placements"));
-        settings.servers().stream()
-                .map(address -> new Server(address, settings.keyFile()))
-                .forEach(server -> servers.put(server.name, server));
+        follow(settings);
+    }
+
+    /** Takes over another list of servers, and returns whether anything has changed. Jobs on the servers that stay run on. */
+    public boolean follow(ClusterSettings next) {
+        if (next.equals(settings)) {
+            return false;
+        }
+        settings = next;
+        for (Server server : List.copyOf(servers.values())) {
+            if (!next.servers().contains(server.address)) {
+                servers.remove(server.name).close();
+            }
+        }
+        next.servers().stream()
+                .map(address -> new Server(address, next.keyFile()))
+                .forEach(server -> servers.putIfAbsent(server.name, server));
+        return true;
+    }
+
+    /** Whether a server has a part of a lease. */
+    public boolean isRented(String node) {
+        return held().stream().anyMatch(leaseId -> placements.isWanted(server(node), leaseId));
     }
 
     /** A node's hardware. Its methods fail while the server does not answer. */
@@ -312,8 +331,7 @@ public final class ClusterEngine implements Engine {
     }
 
     private Server server(String node) {
-        return Optional.ofNullable(servers.get(node))
-                .orElseThrow(() -> new ToolException(node + " has left the cluster"));
+        return servers.containsKey(node) ? servers.get(node) : Server.departed(node, settings.keyFile());
     }
 
     private Stream<Gang> gangs(long leaseId) {

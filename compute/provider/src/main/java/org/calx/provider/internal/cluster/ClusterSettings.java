@@ -5,9 +5,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.provider.Disk;
 
 /**
  * The servers of a cluster, as its head keeps them.
@@ -20,6 +22,11 @@ public record ClusterSettings(List<String> servers, Path keyFile, String headId,
     /** The settings' file in an agent's folder, which only a head has. */
     public static Path file(Path agentFolder) {
         return agentFolder.resolve("servers.json");
+    }
+
+    /** Those in an agent's folder, if it is a head's. */
+    public static Optional<ClusterSettings> load(Path agentFolder) {
+        return Disk.load(file(agentFolder), ClusterSettings.class);
     }
 
     /** Parses a server's address. It must be private, because the traffic of jobs is not encrypted. */

@@ -47,6 +47,13 @@ final class Server implements AutoCloseable {
         tls = LinkTls.context(keyFile);
     }
 
+    /** One that has left the cluster. It is down, and is never called. */
+    static Server departed(String name, Path keyFile) {
+        Server server = new Server(name + ":1", keyFile);
+        server.fail(name + " has left the cluster");
+        return server;
+    }
+
     /** Reads its state. A server that has failed is asked in the background, so that it delays no other. */
     void refresh(String headId) {
         if (answers()) {

@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.Assignment;
@@ -163,6 +165,30 @@ class ClusterEngineTest {
             }
             assertThat(awaitEnd(engine).state()).isEqualTo(Run.State.LOST);
             assertThat(contents(engine, job, 0)).isEmpty();
+        });
+    }
+
+    @Test
+    void aServerJoinsWhileAnotherWorksAndOneThatLeavesCountsAsLost() throws Exception {
+        TwoServers.run(tools, folder, machine, head -> {
+            ClusterEngine engine = (ClusterEngine) head.get();
+            Function<List<String>, ClusterSettings> only = nodes -> new ClusterSettings(
+                    nodes.stream().map(node -> node + ":7400").toList(), folder.resolve("key"), "head", Set.of());
+            String first = TwoServers.NODES.getFirst();
+            engine.follow(only.apply(List.of(first)));
+            Assignment lease = new Assignment(
+                    1, "tenant", Enrolment.CPU, List.of(new Slot(first, 1)), 0, Long.MAX_VALUE, false, Metering.JOB);
+            engine.hold(lease);
+            submit(engine, lease, job(1, "exec sleep infinity"), null);
+            Poll.slowlyUntil("it runs", () -> engine.runs().getFirst().state() == Run.State.RUNNING);
+
+            assertThat(engine.follow(only.apply(TwoServers.NODES))).isTrue();
+            assertThat(engine.nodes()).map(Engine.Node::name).isEqualTo(TwoServers.NODES);
+            assertThat(engine.runs().getFirst().state()).isEqualTo(Run.State.RUNNING);
+            assertThat(TwoServers.NODES).filteredOn(engine::isRented).containsExactly(first);
+
+            engine.follow(only.apply(List.of(TwoServers.NODES.getLast())));
+            assertThat(awaitEnd(engine).state()).isEqualTo(Run.State.LOST);
         });
     }
 
