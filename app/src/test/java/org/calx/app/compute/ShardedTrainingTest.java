@@ -1,0 +1,39 @@
+package org.calx.app.compute;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.calx.provider.Tools;
+import org.calx.provider.engine.local.Machine;
+import org.calx.testkit.process.Launcher;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** {@code testing/compute/sharded-training.sh}, with a real venue, real PyTorch, and a network namespace for each server. */
+@Tag("long")
+class ShardedTrainingTest {
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    void aShardedModelOutlivesANodeAndEndsWithTheWeightsOfAnUnbrokenRun() {
+        Tools tools = new Tools(System.getenv(), Duration.ofMinutes(30));
+        assumeTrue(
+                Machine.isRoot()
+                        && Stream.of("micromamba", "ip", "jq", "slirp4netns", "ssh")
+                                .allMatch(program -> tools.find(program).isPresent()),
+                "needs root, micromamba, and: apt-get install iproute2 jq slirp4netns openssh-server");
+
+        Tools.Result result = tools.attempt(
+                List.of(Launcher.root()
+                        .resolve("testing/compute/sharded-training.sh")
+                        .toString()),
+                "");
+
+        assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
+        assertThat(result.text()).contains("as a login shows", "a third server has joined", "an unbroken run");
+    }
+}
