@@ -11,7 +11,7 @@ job_is() { holds "private/grid.get_job?job_id=$job" "$1"; }
 is_over='.job.state | test("failed|cancelled|succeeded")'
 logged_or_over() { logged "$1" || job_is "$is_over"; }
 await_line() { await slowly logged_or_over "$1" && logged "$1"; }
-join() { calx provider join --dir agent --url "$CALX_URL" --price 3.60 --outbound --servers "$(seq -s, -f 10.77.0.%g:7400 "$servers")" "$@"; }
+join() { calx provider join --dir agent --url "$CALX_URL" --price 3.60 --outbound --servers "$(seq -s, -f 10.77.0.%g:7400 "${from:-1}" "$servers")" "$@"; }
 serve() {
   start "server$1" nsenter --net="/run/netns/server$1" taskset -c $(($1 % $(nproc))) \
     "$root/calx" provider serve --dir "server$1" --cores 1 --listen "10.77.0.$1:7400" --key cluster.key "${serve_options[@]}"

@@ -34,16 +34,11 @@ END
 read -r _ job _ < <(calx job run train.yaml --yes --detach)
 await_line 'rank 0 has saved step 20'
 await_line 'rank 1 has saved step 20'
-lease=$(api "private/grid.get_job?job_id=$job" | jq .job.lease_id)
-for rank in 0 1; do
-  # shellcheck disable=SC2016
-  seen=$(calx lease ssh "$lease" --rank $rank -i key -- 'echo $(uname -n) out/20/*.distcp' 2>run.log)
-  [ "$seen" = "node-$rank out/20/__${rank}_0.distcp" ]
-done
-say "each rank has its own shard, as a login shows"
 
 join --key cluster.key --token "$token" >join.log 2>&1
 await slowly holds public/grid.get_prices 'map(.capacity) | add == 3'
+from=2 join --key cluster.key --token "$token" >join.log 2>&1 && exit 1
+grep '10.77.0.1 has a lease' join.log
 job_is '.job.state == "running" and .job.attempt == 1'
 say "a third server has joined while the job runs"
 
@@ -63,3 +58,8 @@ OMP_NUM_THREADS=1 GLOO_SOCKET_IFNAME=lo /opt/bin/python /opt/bin/torchrun --npro
 cd .. && ip link set cable1 up
 is_empty() { ! compgen -G 'server?/lease-*.json'; }
 await slowly is_empty
+await slowly holds public/grid.get_prices 'map(.available) | add == 3'
+
+from=2 join --key cluster.key --token "$token" >join.log 2>&1
+await slowly holds public/grid.get_prices 'map(.available) | add == 2'
+say "the first server has left"

@@ -90,12 +90,12 @@ record ClusterSetup(Tools tools, Path folder) {
         return servers.stream().map(server -> ClusterSettings.address(server).getHostString()).toList();
     }
 
-    /** What all servers have. They must be alike but for SSH and RDMA, and have all that a working cluster offers. */
+    /** What all servers have. They must be alike but for RDMA, and have all that a working cluster offers. */
     private static Set<String> commonFeatures(ClusterEngine engine, List<Engine.Node> nodes, Set<String> offered) {
         Set<String> required = new TreeSet<>();
         nodes.forEach(node -> required.addAll(engine.hardware(node.name()).provenFeatures()));
         Set<String> common = new TreeSet<>(required);
-        required.removeAll(Set.of(Syncing.SSH, Syncing.RDMA));
+        required.remove(Syncing.RDMA);
         required.addAll(offered);
         for (Engine.Node node : nodes) {
             Set<String> own = engine.hardware(node.name()).provenFeatures();
