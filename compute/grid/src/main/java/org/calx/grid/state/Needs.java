@@ -84,7 +84,8 @@ public final class Needs {
         if (cluster.supports(Syncing.RDMA)) {
             offered.add(Syncing.RDMA);
         }
-        if (!cluster.nodes.isEmpty() && cluster.nodes.values().stream().allMatch(node -> areMetBy(node, Set.of(PROVED)))) {
+        if (!cluster.nodes.isEmpty()
+                && cluster.nodes.values().stream().allMatch(node -> areMetBy(node, Set.of(PROVED)))) {
             offered.add(PROVED);
         }
         return List.copyOf(offered);

@@ -80,7 +80,8 @@ final class ClusterServer implements ServerHardware {
             RdmaAdapters adapters = new RdmaAdapters(tools, folder);
             if ((hasRoce || !adapters.names().isEmpty()) && hasGuests) {
                 throw new UserError(
-                        ExitCode.USAGE, (hasRoce ? "--roce" : "--rdma") + " needs --no-vm, because guests get no adapters");
+                        ExitCode.USAGE,
+                        (hasRoce ? "--roce" : "--rdma") + " needs --no-vm, because guests get no adapters");
             }
             adapters.allowRoce(hasRoce);
             Provider.require(engine.checks());

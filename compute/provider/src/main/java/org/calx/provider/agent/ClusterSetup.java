@@ -42,7 +42,8 @@ record ClusterSetup(Tools tools, Path folder) {
         working.ifPresent(old -> requireIdleLeavers(old, servers));
         // A running head would release a lease that it finds among its own.
         Path leases = folder.resolve(working.isPresent() ? "joining" : "leases");
-        ClusterEngine engine = new ClusterEngine(tools, leases, new ClusterSettings(servers, keyFile, headId, Set.of()));
+        ClusterEngine engine =
+                new ClusterEngine(tools, leases, new ClusterSettings(servers, keyFile, headId, Set.of()));
         List<Engine.Node> nodes = engine.nodes();
         Provider.require(nodes.stream()
                 .map(node -> Check.require(
@@ -52,15 +53,18 @@ record ClusterSetup(Tools tools, Path folder) {
                         "every server is up",
                         "run calx provider serve on it, with the same key"))
                 .toList());
-        Set<String> features = commonFeatures(engine, nodes, working.map(ClusterSettings::features).orElse(Set.of()));
+        Set<String> features = commonFeatures(
+                engine, nodes, working.map(ClusterSettings::features).orElse(Set.of()));
         for (Engine.Node node : nodes) {
-            if (working.filter(old -> !names(old.servers()).contains(node.name())).isPresent()) {
+            if (working.filter(old -> !names(old.servers()).contains(node.name()))
+                    .isPresent()) {
                 new SelfTest(engine, node, null).briefOutput("");
                 engine.hardware(node.name()).measure(Long.MAX_VALUE);
             }
         }
         long leaseId = working.isPresent() ? SelfTest.SHARING_LEASE_ID : SelfTest.LEASE_ID;
-        String interconnect = Interconnect.describe(new SelfTest(engine, nodes, null, leaseId).output(Interconnect.SCRIPT));
+        String interconnect =
+                Interconnect.describe(new SelfTest(engine, nodes, null, leaseId).output(Interconnect.SCRIPT));
         Disk.save(ClusterSettings.file(folder), new ClusterSettings(servers, keyFile, headId, features));
         return interconnect;
     }
@@ -81,13 +85,16 @@ record ClusterSetup(Tools tools, Path folder) {
     private void requireIdleLeavers(ClusterSettings old, List<String> servers) {
         for (String node : names(old.servers())) {
             if (!names(servers).contains(node) && engine(old).isRented(node)) {
-                throw new UserError(ExitCode.CONFLICT, node + " has a lease; unlist it, and let it leave when that has ended");
+                throw new UserError(
+                        ExitCode.CONFLICT, node + " has a lease; unlist it, and let it leave when that has ended");
             }
         }
     }
 
     private static List<String> names(List<String> servers) {
-        return servers.stream().map(server -> ClusterSettings.address(server).getHostString()).toList();
+        return servers.stream()
+                .map(server -> ClusterSettings.address(server).getHostString())
+                .toList();
     }
 
     /** What all servers have. They must be alike but for RDMA, and have all that a working cluster offers. */

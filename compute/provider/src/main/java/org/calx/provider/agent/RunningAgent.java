@@ -110,7 +110,8 @@ public final class RunningAgent implements AutoCloseable {
         }
     }
 
-    private void serve(Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, Link link, boolean vacate)
+    private void serve(
+            Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, Link link, boolean vacate)
             throws InterruptedException {
         long renewalNs = Environment.nanoTime();
         long retryNs = renewalNs;

@@ -23,7 +23,8 @@ public final class VerbsLibraries {
 
     /** Whether the system below a root folder has drivers for verbs. */
     public static boolean areIn(Path root) {
-        return Files.isDirectory(root.resolve(DRIVERS)) && !Disk.list(root.resolve(DRIVERS)).isEmpty();
+        return Files.isDirectory(root.resolve(DRIVERS))
+                && !Disk.list(root.resolve(DRIVERS)).isEmpty();
     }
 
     /** The host's files by their paths in a container. An image that has its own drivers gets none. */
@@ -42,7 +43,8 @@ public final class VerbsLibraries {
         Stream<Path> drivers = libraries.stream()
                 .filter(library -> library.endsWith(MAIN))
                 .flatMap(library -> Disk.list(library.resolveSibling("libibverbs")).stream());
-        Stream.concat(libraries.stream(), drivers).forEach(file -> mounts.putIfAbsent(FOLDER + file.getFileName(), file));
+        Stream.concat(libraries.stream(), drivers)
+                .forEach(file -> mounts.putIfAbsent(FOLDER + file.getFileName(), file));
         mounts.put("/" + DRIVERS, Path.of("/" + DRIVERS));
         return mounts;
     }

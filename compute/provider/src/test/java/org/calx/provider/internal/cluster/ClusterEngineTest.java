@@ -289,7 +289,9 @@ class ClusterEngineTest {
             awaitEnd(engine);
             assertThat(contents(engine, job, 0)).isEqualTo("0\n1\n");
             assertThat(log(engine, job).lines())
-                    .containsExactlyInAnyOrder("0 node-0 10.0.4.1 /sys/class/net/calx0 is_host=1", "1 node-1 10.0.4.2 /sys/class/net/calx0");
+                    .containsExactlyInAnyOrder(
+                            "0 node-0 10.0.4.1 /sys/class/net/calx0 is_host=1",
+                            "1 node-1 10.0.4.2 /sys/class/net/calx0");
         });
     }
 
