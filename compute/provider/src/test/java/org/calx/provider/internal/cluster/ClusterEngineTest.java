@@ -211,7 +211,7 @@ class ClusterEngineTest {
     /** The adapters are null devices. */
     private void createAdapters() {
         tools.run(List.of("sh", "-es", folder.toString()), """
-            cd "$1"; mkdir -p dev/infiniband
+            cd "$1"; chmod 755 .; mkdir -p dev/infiniband
             for device in uverbs0 uverbs1 umad0; do mknod -m 666 dev/infiniband/$device c 1 3; done
             for pair in 0=InfiniBand 1=Ethernet; do
               verbs=sys/class/infiniband_verbs/uverbs${pair%=*} port=sys/class/infiniband/mlx${pair%=*}/ports/1
