@@ -29,6 +29,17 @@ final class LoaderCache {
 
     private LoaderCache() {}
 
+    /** Prepares a container that has mounted libraries, and returns its first command. Any other gets none. */
+    static String install(
+            Tools tools, ImageAdditions additions, Path folder, GpuAccess gpus, Optional<String> compatibility) {
+        if (gpus.mounts().isEmpty()) {
+            return "";
+        }
+        additions.openLoaderCache();
+        prepare(tools, folder, gpus, compatibility);
+        return UPDATE;
+    }
+
     /**
      * Fills the folder that the container has at {@link Login#FOLDER}.
      *

@@ -170,12 +170,7 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
         additions.writeLayer(limits.groupsInside());
         additions.writeScripts(scripts);
         Optional<String> compatibility = new ImageNeeds(tools, image, machine.gpusOf(units)).compatibilityLibraries();
-        String first = "";
-        if (!gpus.mounts().isEmpty()) {
-            additions.openLoaderCache();
-            LoaderCache.prepare(tools, scripts, gpus, compatibility);
-            first = LoaderCache.UPDATE;
-        }
+        String first = LoaderCache.install(tools, additions, scripts, gpus, compatibility);
         List<String> volumes = new ArrayList<>(imageId == null ? HostImage.volumes() : List.of());
         volumes.addAll(List.of(
                 files + ":/calx:ro",
