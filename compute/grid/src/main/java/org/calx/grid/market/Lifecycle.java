@@ -169,6 +169,9 @@ public final class Lifecycle {
             return Math.min(diskGrace.wakeS(lease), settlement.advance(lease));
         }
         if (lease.preemptedS > 0) {
+            if (requeues.cutIfPreempted(lease)) {
+                return nowS;
+            }
             jobRentals.resume(lease);
             return Math.min(settlement.advance(lease), nowS + RETRY_RESUME_S);
         }

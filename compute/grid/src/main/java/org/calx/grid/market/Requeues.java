@@ -89,12 +89,29 @@ record Requeues(
                 && job.state == JobState.QUEUED
                 && nowS >= clock.outages().endS(sinceS, REPAIR_S)
                 && isInterrupted(lease, nowS)) {
-            long formerEndS = lease.endS;
-            interrupt(lease, job);
-            leases.cut(lease, nowS);
-            leases.settlement.releaseSurplus(lease, formerEndS);
+            leave(lease, nowS);
         }
         return lease.endS == nowS;
+    }
+
+    /**
+     * Gives up a preempted lease whose job can pay for another. On other machines, this one could not renew.
+     *
+     * @return whether the lease's time is now over
+     */
+    boolean cutIfPreempted(Lease lease) {
+        long nowS = clock.nowS();
+        if (canLeaveEarly(lease, nowS) && isPlainJob(lease.jobs.getFirst()) && isInterrupted(lease, nowS)) {
+            leave(lease, nowS);
+        }
+        return lease.endS == nowS;
+    }
+
+    private void leave(Lease lease, long nowS) {
+        long formerEndS = lease.endS;
+        interrupt(lease, lease.jobs.getFirst());
+        leases.cut(lease, nowS);
+        leases.settlement.releaseSurplus(lease, formerEndS);
     }
 
     /** Hours that are guaranteed, committed to or the account's own are worth keeping, and {@link Repairs} moves them. */

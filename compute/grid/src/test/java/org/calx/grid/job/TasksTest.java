@@ -32,6 +32,9 @@ import org.calx.model.AccountStatus;
 import org.calx.model.ApiKey;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.Test;
+import java.util.Map;
+import org.calx.grid.Market;
+import org.calx.grid.client.SimulatedCluster;
 
 /** Where a job file runs, and what a preempted job costs. */
 class TasksTest extends MarketTestBase {
@@ -101,6 +104,39 @@ class TasksTest extends MarketTestBase {
         assertThat(ended).returns(JobState.SUCCEEDED, JobView::state).returns(2, JobView::attempt);
         assertThat(market.gain(ALICE)).as("8 GPUs for 3 s at 0.90").isEqualByComparingTo("-0.006");
         assertThat(market.gain(RIVAL)).isEqualByComparingTo("0.006");
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void aSpotJobThatHasRestartedRenewsWhereItIs() {
+        Price spot = new Price("H100", BigDecimal.TEN, false, Optional.of(BigDecimal.ONE), 0);
+        market.cluster(SELLER, "DE", 1, spot);
+        JobView job = run(SPOT);
+        market.call(
+                ALICE,
+                "set_renewal",
+                Map.of("lease_id", job.leaseId(), "budget", 100),
+                Object.class);
+        market.rent(BOB, h100(8, 9, Tier.STANDARD));
+        market.pass(10);
+        SimulatedCluster rival = market.cluster(RIVAL, "DE", 1, spot);
+        // Without its ticks, the job never ends.
+        for (int minute = 0; minute < 200; minute++) {
+            market.clusters.forEach(SimulatedCluster::meter);
+            rival.plan().jobs().forEach(order -> market.agents.reportJob(new Work.ReportJob(
+                    Digests.hex("cluster-2"), order.jobId(), order.attempt(), JobState.RUNNING, Optional.empty(), Optional.empty(), 0, "")));
+            market.skip(60);
+        }
+
+        JobView later = market.call(ALICE, "get_job", Map.of("job_id", job.jobId()), Tasks.JobStatus.class)
+                .job();
+        assertThat(later).returns(JobState.RUNNING, JobView::state).returns(2, JobView::attempt);
+        LeaseView lease = market.lease(ALICE, later.leaseId());
+        assertThat(lease.endS() - lease.startS()).isEqualTo(4 * Market.HOUR);
+        market.call(ALICE, "cancel_job", Map.of("job_id", job.jobId()), JobView.class);
+        market.pass(10);
+        market.settle();
+        assertThat(market.gain(RIVAL).doubleValue()).as("8 GPUs for 200 minutes at 1").isBetween(26.3, 26.7);
         assertThat(market.held(ALICE)).isZero();
     }
 
