@@ -4,11 +4,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import java.util.List;
+import org.calx.provider.Check;
+import org.calx.provider.agent.Provider;
 
 /** {@code calx provider selftest}. */
 @Command(
         name = "selftest",
-        description = "Scan, and run a trial job on each idle node through the real engine. Needs no account.")
+        description = "Scan, run a trial job on each idle node, try the GPUs, and write a report. Needs no account.")
 public final class SelfTestCommand implements Callable<Integer> {
     @Mixin
     private ProviderOptions options;
@@ -18,6 +21,9 @@ public final class SelfTestCommand implements Callable<Integer> {
 
     @Mixin
     private SiteOptions site;
+
+    @Mixin
+    private GradeImageOption gradeImage;
 
     @Option(
             names = "--in-image",
@@ -30,6 +36,12 @@ public final class SelfTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        return ScanCommand.print(options.with(provider -> gpus.applyTo(provider).selfTest(site.site(), image)), json);
+        return options.with(all -> {
+            Provider provider = gradeImage.applyTo(gpus.applyTo(all));
+            List<Check> checks = provider.selfTest(site.site(), image);
+            int exitCode = ScanCommand.print(checks, json);
+            System.err.println("The report to send in is " + SelfTestReport.write(provider, checks));
+            return exitCode;
+        });
     }
 }

@@ -77,10 +77,10 @@ record AttestationMethods(GridService service, ServiceMethods<Grid> methods, Gpu
                                 "agent_poll_challenge",
                                 PUBLIC,
                                 "Reports a node's software versions, and returns its open challenge.",
-                                new Challenging.PollChallenge(HEX, "gpu-07", Map.of("runc", "1.2.8")),
+                                new Challenging.PollChallenge(HEX, "gpu-07", Map.of("runc", "1.2.8"), Optional.of(900)),
                                 new Challenging.OpenChallenge(Optional.empty(), 0, List.of()))
                         .errors(NOT_AUTHORISED, NOT_FOUND),
-                (_, poll) -> service.challenges.poll(node(poll.secret(), poll.node()), poll.versions()));
+                (_, poll) -> service.challenges.poll(node(poll.secret(), poll.node()), poll));
         methods.inMemory(
                 command(
                                 "agent_commit_rows",

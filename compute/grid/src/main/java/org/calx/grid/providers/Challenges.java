@@ -27,6 +27,7 @@ import org.calx.grid.state.parts.Transactions;
 import org.calx.service.method.ApiException;
 import org.calx.table.internal.Accelerator;
 import org.calx.table.internal.Accelerators;
+import org.calx.service.facts.RelatedParties;
 
 /**
  * Challenges all of a provider's idle devices at once, and judges the answers. Times are real, and a restart drops open challenges.
@@ -45,7 +46,7 @@ public final class Challenges {
     private static final long MAX_PAUSE_S = Duration.ofHours(8).toSeconds();
 
     /** How long a pass or a failure counts. */
-    private static final long RESULT_LIFE_S = Duration.ofDays(7).toSeconds();
+    static final long RESULT_LIFE_S = Duration.ofDays(7).toSeconds();
 
     private static final int MAX_VERSION_CHARS = 100;
 
@@ -65,6 +66,7 @@ public final class Challenges {
     private final Table<Node> nodes;
     private final Tenancies tenancies;
     private final GradeRules rules;
+    private final ProofExpiry expiry;
     private final SecureRandom random = Environment.secureRandom();
 
     /** The next round of each account that has an agent which asks for challenges. */
@@ -94,16 +96,19 @@ public final class Challenges {
 
     /** Challenges the nodes of this table. */
     public Challenges(
-            Transactions transactions, GridClock clock, Table<Node> nodes, Tenancies tenancies, GradeRules rules) {
+            Transactions transactions, GridClock clock, Table<Node> nodes, Tenancies tenancies, RelatedParties relations, GradeRules rules) {
         this.transactions = transactions;
         this.clock = clock;
         this.nodes = nodes;
         this.tenancies = tenancies;
         this.rules = rules;
+        expiry = new ProofExpiry(clock, relations);
     }
 
-    /** Takes a node's versions, and returns its challenge until that is judged. Call it outside a transaction. */
-    public Challenging.OpenChallenge poll(Node node, Map<String, String> versions) {
+    /** Takes a node's versions and speed, and returns its challenge until that is judged. Call it outside a transaction. */
+    public Challenging.OpenChallenge poll(Node node, Challenging.PollChallenge request) {
+        Map<String, String> versions = request.versions();
+        node.proofs.measuredTops = request.measuredTops().orElse(0);
         if (versions.entrySet().stream().anyMatch(each -> each.toString().length() > MAX_VERSION_CHARS)) {
             throw ApiException.invalid("versions", "has a version that is too long");
         }
@@ -222,9 +227,7 @@ public final class Challenges {
 
     /** Ends a node's proof if it has expired, and applies the operator's rules, which may have changed. */
     public void applyRules(Node node) {
-        if (node.proofs.capacity != null && clock.realS() - node.proofs.capacity.timeS() >= RESULT_LIFE_S) {
-            change(node, () -> node.proofs.capacity = null);
-        }
+        expiry.step(node).ifPresent(step -> change(node, step));
         Map<String, String> missing = rules.missingPatches(node);
         if (!missing.equals(node.proofs.missingPatches)) {
             change(node, () -> node.proofs.missingPatches = missing);
@@ -249,7 +252,7 @@ public final class Challenges {
             Challenge challenge = new Challenge();
             challenge.product = isCores
                     ? MatrixProduct.forCores(seed, units, tflops)
-                    : MatrixProduct.forGpus(seed, units, tflops, memoryMib);
+                    : MatrixProduct.forGpus(seed, units, Math.max(tflops, node.proofs.measuredTops), memoryMib);
             challenge.accountId = node.accountId;
             challenge.spec = node.spec;
             challenge.leaseId = leaseId;
@@ -264,11 +267,11 @@ public final class Challenges {
                 .allMatch(model -> tflops >= MIN_MODEL_SHARE * model.tflops() && memoryMib >= model.memoryMib());
     }
 
-    /** Counts the devices that a challenge may use: those of a lease, or for 0 the idle ones. */
+    /** Counts the devices that a challenge may use: those of a lease without a workload, or for 0 the idle ones. */
     private int units(Node node, long leaseId) {
         long nowS = clock.nowS();
         if (leaseId != 0) {
-            return node.bookings.stream()
+            return isInUse(leaseId) ? 0 : node.bookings.stream()
                     .filter(booking -> booking.lease.id == leaseId && booking.covers(nowS))
                     .mapToInt(booking -> booking.units)
                     .sum();
@@ -276,8 +279,23 @@ public final class Challenges {
         return node.freeUnits(nowS, nowS + COMMIT_S, false);
     }
 
+    private boolean isInUse(long leaseId) {
+        Lease lease = tenancies.leases().get(leaseId);
+        long nowS = clock.nowS();
+        return lease == null
+                || !lease.isLive()
+                || !lease.jobs.isEmpty()
+                || lease.use.hasLoginProcesses
+                || lease.drawnUnitS(nowS, nowS + 1) > 0;
+    }
+
     private void settle(long nodeId) {
         Challenge challenge = openByNode.get(nodeId);
+        if (challenge != null && challenge.leaseId != 0 && challenge.verdict == null && challenge.root == null && isInUse(challenge.leaseId)) {
+            // Its buyer has taken the devices back, so a missing answer is no evidence.
+            openByNode.remove(nodeId);
+            return;
+        }
         if (challenge == null
                 || (challenge.verdict == null
                         ? clock.realS() - challenge.sentS <= ANSWER_S
@@ -319,6 +337,8 @@ public final class Challenges {
             proofs.capacity = null;
         } else if (units == challenge.spec.units()) {
             proofs.capacity = new GpuProofs.CapacityProof(challenge.sentS, challenge.spec);
+            proofs.extensionS = 0;
+            proofs.countedS = challenge.sentS;
             proofs.hasLostGrade = false;
         }
         if (verdict == Verdict.FAILED) {

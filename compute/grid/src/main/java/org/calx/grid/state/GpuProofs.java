@@ -26,6 +26,15 @@ public final class GpuProofs {
     /** The last challenge that all its devices passed together; null once that has expired, or it has missed another. */
     public CapacityProof capacity;
 
+    /** How much longer that proof lasts, because unrelated buyers have rented the node since. */
+    public long extensionS;
+
+    /** Up to when that rent is counted; 0 after a restart. */
+    public transient long countedS;
+
+    /** The speed of its GPUs at a challenge's work, as its agent has measured it; 0 if unknown. */
+    public transient int measuredTops;
+
     /** Whether repeated failures keep it without a grade. */
     public boolean hasLostGrade;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.SELLER;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -96,19 +97,85 @@ class ChallengeStoryTest extends ChallengeTestBase {
     }
 
     @Test
-    void aProofExpiresAfterAWeekButItsLeaseGoesOn() {
+    void rentExtendsAProofByAtMostThirtyDaysAndItsLeaseGoesOn() {
         Host host = new Host("CPU", 3);
         long provedS = awaitRound();
         work(3, 0);
         market.restart();
         host.heartbeat();
-        long leaseId = rentAProvedCore();
-        while (market.nowS < provedS + 7 * 24 * HOUR) {
-            awaitRound();
-            work(2, 0);
-        }
+        long leaseId = rentAProvedCore(1_000);
+        // Two of its cores still answer, which proves nothing new.
+        answerUntil(host, provedS + 36 * 24 * HOUR);
+        rentAProvedCore(1);
+        market.skip(2 * HOUR);
+        answerUntil(host, provedS + 37 * 24 * HOUR);
         assertUnproved();
         assertThat(market.lease(ALICE, leaseId).toString()).doesNotContain("proved");
+    }
+
+    @Test
+    void aProvidersOwnRentExtendsNoProof() {
+        Host host = new Host("CPU", 3);
+        long provedS = awaitRound();
+        work(3, 0);
+        market.rent(SELLER, Demand.of("CPU", 1, BigDecimal.valueOf(200), Tier.STANDARD));
+        answerUntil(host, provedS + 7 * 24 * HOUR);
+        assertUnproved();
+    }
+
+    private void answerUntil(Host host, long endS) {
+        while (market.nowS < endS) {
+            awaitRound();
+            work(2, 0);
+            host.register(3);
+        }
+    }
+
+    @Test
+    void aGpusWorkFollowsItsMeasurementButNotBelowItsGrade() {
+        Host host = new Host("H100", 8);
+        // A public measurement of torch._int_mm on an H100 gives 848 to 959 TOPS. Its grade is 795 TFLOPS.
+        Map.of(848, 848e12, 959, 959e12, 1, 795e12).forEach((measuredTops, operationsPerS) -> {
+            host.measuredTops = Optional.of(measuredTops);
+            awaitRound();
+            MatrixProduct product = host.poll().orElseThrow();
+            assertThat(2.0 * product.rows() * product.depth() * product.width() * 256 / operationsPerS)
+                    .isBetween(29.5, 30.5);
+            host.giveUp();
+        });
+    }
+
+    @Test
+    void devicesThatAWorkloadUsesGetNoChallengeAndYieldNoEvidence() {
+        Host host = new Host("CPU", 1);
+        long leaseId = rentACore();
+        long checkId = check(leaseId, "first");
+        long jobId = submit(leaseId, "before");
+        succeed(host, checkId);
+        assertThat(host.poll()).isEmpty();
+
+        succeed(host, jobId);
+        succeed(host, check(leaseId, "second"));
+        assertThat(host.poll()).isPresent();
+        submit(leaseId, "meanwhile");
+        assertThat(host.poll()).isEmpty();
+        market.skip(600);
+        assertThat(market.lease(ALICE, leaseId).toString()).doesNotContain("challenge");
+    }
+
+    private long check(long leaseId, String requestId) {
+        return market.call(ALICE, "check_lease", new CheckLease(requestId, leaseId), JobView.class)
+                .jobId();
+    }
+
+    private long submit(long leaseId, String requestId) {
+        Map<String, Object> job = Map.of("lease_id", leaseId, "command", "train", "request_id", requestId);
+        return market.call(ALICE, "submit_job", job, JobView.class).jobId();
+    }
+
+    private void succeed(Host host, long jobId) {
+        market.agents.reportJob(new Work.ReportJob(
+                host.secret, jobId, 1, Work.JobState.SUCCEEDED, Optional.of(0), Optional.empty(), 0, ""));
     }
 
     @Test
@@ -122,13 +189,13 @@ class ChallengeStoryTest extends ChallengeTestBase {
     }
 
     private void assertUnproved() {
-        assertThatThrownBy(this::rentAProvedCore).hasMessageContaining("needs a proved node");
+        assertThatThrownBy(() -> rentAProvedCore(200)).hasMessageContaining("needs a proved node");
     }
 
-    private long rentAProvedCore() {
+    private long rentAProvedCore(int hours) {
         Sizing.Minimum proved = ApiJson.MAPPER.convertValue(Map.of("needs", List.of("proved")), Sizing.Minimum.class);
         Renting.Rent rent =
-                new Renting.Rent("at " + market.nowS, Demand.of("CPU", 1, BigDecimal.valueOf(200), Tier.STANDARD));
+                new Renting.Rent("at " + market.nowS, Demand.of("CPU", 1, BigDecimal.valueOf(hours), Tier.STANDARD));
         return market.call(ALICE, "rent", new Sizing.Rent(rent, proved), LeaseView.class)
                 .leaseId();
     }
@@ -201,9 +268,6 @@ class ChallengeStoryTest extends ChallengeTestBase {
             long sentS = awaitRound();
             MatrixProduct product = host.poll().orElseThrow();
             assertThat(256L * product.width() * product.depth()).isBetween(41L << 30, 60L << 30);
-            // NVIDIA's data sheet gives an H100 twice as many operations on bytes as in BF16.
-            assertThat(2.0 * product.rows() * product.depth() * product.width() * 256 / (2 * 795e12))
-                    .isBetween(29.5, 30.5);
             host.giveUp();
             market.skip(600);
             assertThat(listed())
@@ -226,10 +290,7 @@ class ChallengeStoryTest extends ChallengeTestBase {
         assertThat(host.poll().orElseThrow().devices()).isEqualTo(3);
         work(3, 0);
 
-        long jobId = market.call(ALICE, "check_lease", new CheckLease("a", leaseId), JobView.class)
-                .jobId();
-        market.agents.reportJob(new Work.ReportJob(
-                host.secret, jobId, 1, Work.JobState.SUCCEEDED, Optional.of(0), Optional.empty(), 0, ""));
+        succeed(host, check(leaseId, "a"));
         assertThat(host.poll().orElseThrow().devices()).isOne();
         work(0.5, 0);
 

@@ -70,6 +70,7 @@ abstract class ChallengeTestBase extends MarketTestBase {
         final String model;
         final long clusterId;
         Map<String, String> versions = Map.of();
+        Optional<Integer> measuredTops = Optional.empty();
 
         Host(String model, int units) {
             this.model = model;
@@ -117,7 +118,7 @@ abstract class ChallengeTestBase extends MarketTestBase {
         Optional<MatrixProduct> poll() {
             return call(
                             "poll_challenge",
-                            new Challenging.PollChallenge(secret, "n1", versions),
+                            new Challenging.PollChallenge(secret, "n1", versions, measuredTops),
                             Challenging.OpenChallenge.class)
                     .product();
         }

@@ -20,6 +20,9 @@ import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Measurement;
 import org.calx.provider.internal.cluster.ClusterEngine;
+import org.calx.api.internal.env.Environment;
+import org.calx.provider.internal.vm.Hypervisor;
+import org.calx.provider.telemetry.Metric;
 
 /**
  * Measures this machine: its GPUs in the pinned image, or failing that with the machine's own PyTorch.
@@ -102,8 +105,37 @@ record Grader(Tools tools, Path folder, Site site) {
                         || probe.measurement(LocalEngine.NODE)
                                 .filter(old -> old.measuredS() > dueS)
                                 .isEmpty())) {
-            Disk.save(Disk.folder(folder, "rwx------").resolve(FolderProbe.GRADE), measure());
+            Measurement measured = measure();
+            Disk.delete(topsFile(folder));
+            try {
+                measureTops().ifPresent(tops -> Disk.save(topsFile(folder), tops));
+            } catch (ToolException | InvalidJobException e) {
+                LOG.log(Level.WARNING, "cannot time a challenge, so the grade sets its size: " + e.getMessage());
+            }
+            Disk.save(Disk.folder(folder, "rwx------").resolve(FolderProbe.GRADE), measured);
         }
+    }
+
+    /** The file in an agent's folder that has the result of {@link #measureTops}. */
+    static Path topsFile(Path folder) {
+        return folder.resolve("challenge-tops.json");
+    }
+
+    /** Returns the idle GPUs' speed at a challenge's work; empty if this machine has none that answer challenges. */
+    Optional<Integer> measureTops() {
+        return GpuCare.controlOf(site.engine(tools, folder))
+                .filter(gpus -> !gpus.addresses().isEmpty() && !new Hypervisor(tools, folder).isOn())
+                .map(gpus -> new GpuSolver(gpus.challengeEngine(gpus.addresses()), folder)
+                        .measureTops(gpus.addresses().size(), gpuMemoryMib()));
+    }
+
+    /** Returns the memory of the smallest GPU. */
+    long gpuMemoryMib() {
+        return site.probe(tools, folder)
+                .read(LocalEngine.NODE, Environment.now().getEpochSecond())
+                .all(Metric.MEMORY_MIB)
+                .map(each -> (long) each.min().orElseThrow())
+                .orElseThrow(() -> new ToolException("the driver states no GPU's memory"));
     }
 
     private Measurement outside(Machine machine) {

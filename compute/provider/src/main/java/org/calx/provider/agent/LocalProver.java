@@ -19,6 +19,9 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.challenge.Prover;
 import org.calx.provider.internal.challenge.SharedCores;
 import org.calx.provider.internal.challenge.Solver;
+import java.util.function.BooleanSupplier;
+import org.calx.provider.Disk;
+import org.calx.provider.internal.vm.Hypervisor;
 
 /** Computes challenges on this machine's devices while no tenant uses them. */
 final class LocalProver implements Prover {
@@ -75,6 +78,11 @@ final class LocalProver implements Prover {
                     || free.size() < product.devices() && !engine.held().isEmpty()) {
                 return Optional.of(Outcome.DROPPED);
             }
+            Optional<String> obstacle = hasGpus ? obstacle(product) : Optional.empty();
+            if (obstacle.isPresent()) {
+                LOG.log(Level.WARNING, "the GPUs stay unproved: " + obstacle.get());
+                return Optional.of(Outcome.DROPPED);
+            }
             work = start(product, free, maxWorkS);
         }
         if (!free.containsAll(work.devices)) {
@@ -88,15 +96,35 @@ final class LocalProver implements Prover {
         return work.root.isDone() ? Optional.of(outcome(challenge.leaseId())) : Optional.empty();
     }
 
+    private Optional<String> obstacle(MatrixProduct product) {
+        if (new Hypervisor(tools, folder).isOn()) {
+            return Optional.of(GpuSolver.NO_GUESTS);
+        }
+        if (engine.gpus().isEmpty()) {
+            return Optional.of("only NVIDIA's answer challenges");
+        }
+        return measuredTops()
+                .filter(tops -> !GpuSolver.canFinish(product, tops))
+                .map(tops -> "at " + tops + " TOPS, PyTorch multiplies bytes too slowly for their grade");
+    }
+
+    @Override
+    public Optional<Integer> measuredTops() {
+        return Disk.load(Grader.topsFile(folder), Integer.class);
+    }
+
     private Work start(MatrixProduct product, List<String> devices, long maxWorkS) {
         Work next = new Work();
         next.product = product;
         next.devices = devices;
         long endNs = Environment.nanoTime() + TimeUnit.SECONDS.toNanos(maxWorkS);
-        Solver solver = new Solver(tools, folder, product, () -> next.isStopped || Environment.nanoTime() - endNs > 0);
+        BooleanSupplier isStopped = () -> next.isStopped || Environment.nanoTime() - endNs > 0;
+        Optional<GpuSolver> onGpus = engine.gpus().map(gpus -> new GpuSolver(gpus.challengeEngine(devices), folder));
         next.root = CompletableFuture.supplyAsync(
                 () -> {
-                    next.answer = solver.solve(devices, hasGpus);
+                    next.answer = onGpus.isPresent()
+                            ? onGpus.get().solve(product, isStopped).map(GpuSolver.Answer::rows)
+                            : new Solver(product, isStopped).solve(devices);
                     return next.answer.map(RowTree::root);
                 },
                 task -> Environment.start(
@@ -136,7 +164,6 @@ final class LocalProver implements Prover {
                 .filter(address -> engine.holders(LocalEngine.NODE, address)
                         .filter(holders -> leaseId == 0 ? holders.isEmpty() : holders.contains(leaseId))
                         .isPresent())
-                .map(gpus::get)
                 .toList();
     }
 

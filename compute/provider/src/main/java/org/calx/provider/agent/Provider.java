@@ -369,7 +369,7 @@ public record Provider(Tools tools, Path folder) {
                     .forEach(node -> checks.addAll(new SelfTest(engine, node, image).run()));
             checks.addAll(new Proofs(tools, engine, folder).run());
             GpuCare.controlOf(site.engine(tools, folder))
-                    .ifPresent(gpus -> checks.add(new CudaTrial(gpus, gpus.addresses()).check()));
+                    .ifPresent(gpus -> checks.addAll(new GpuSelfTest(tools, folder, site, gpus).run()));
         }
         return checks;
     }

@@ -25,6 +25,9 @@ import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.internal.CudaProbe;
+import java.nio.file.Path;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** Rents whole nodes from their engine as a buyer would, and runs a job on them. @param image null for the provider's own environment */
 record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long leaseId) {
@@ -125,13 +128,31 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
         });
     }
 
-    private String output(String script, long maxS) {
-        return withJob(script, maxS, job -> {
-            Trial.failure(engine, await(() -> ended(job), job, maxS)).ifPresent(reason -> {
-                throw new ToolException(reason);
-            });
-            return log(job);
+    /**
+     * Runs a script that leaves files, unless it is stopped first.
+     *
+     * @param read takes its output and its working folder, before that is deleted
+     * @throws ToolException if the script fails
+     */
+    <T> Optional<T> collect(String script, BooleanSupplier isStopped, BiFunction<String, Path, Optional<T>> read) {
+        return withJob(script, MAX_S, job -> {
+            await(() -> isStopped.getAsBoolean() ? Optional.of(job) : ended(job).map(_ -> job), job, MAX_S);
+            return ended(job)
+                    .flatMap(run -> read.apply(
+                            logOfSuccess(job, run),
+                            engine.shelf(leaseId).orElseThrow().source()));
         });
+    }
+
+    private String output(String script, long maxS) {
+        return withJob(script, maxS, job -> logOfSuccess(job, await(() -> ended(job), job, maxS)));
+    }
+
+    private String logOfSuccess(Job job, Run run) {
+        Trial.failure(engine, run).ifPresent(reason -> {
+            throw new ToolException(reason);
+        });
+        return log(job);
     }
 
     private Optional<Run> ended(Job job) {

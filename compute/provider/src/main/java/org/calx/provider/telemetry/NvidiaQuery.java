@@ -13,6 +13,7 @@ import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
+import java.util.Optional;
 
 /** Reads {@code nvidia-smi -q} as text or XML. Of a log with several samples, the last counts. */
 final class NvidiaQuery {
@@ -96,9 +97,15 @@ final class NvidiaQuery {
         return report("nvidia-smi-xml", top, gpus);
     }
 
+    /** From driver 610 on, the text has a notice after the old field's value, and names the new field. */
+    private static String driverVersion(Fields top) {
+        String version = Optional.ofNullable(top.text("kmdversion")).orElseGet(() -> top.text("driverversion"));
+        return version == null ? null : version.replaceFirst("\\s*\\[Deprecated.*", "");
+    }
+
     private static Report report(String format, Fields top, List<Fields> gpus) {
         Report report = new Report(format);
-        report.driverVersion = top.text("driverversion");
+        report.driverVersion = driverVersion(top);
         for (Fields gpu : gpus) {
             report.add("nvidia", gpu.put("index", report.gpus.size()));
         }

@@ -71,9 +71,9 @@ class ChallengeResponderTest extends AgentTestBase {
     void aCoreThatIsOfferedTwiceAndRunsOutOfTimeFails() {
         List<String> core = List.of(Machine.detect(1).cores().getFirst().toString());
         CompletableFuture<Boolean> stop = new CompletableFuture<>();
-        Solver forTwoCores = new Solver(Tools.system(), folder, MatrixProduct.forCores(1, 2, 0.000_01), stop::join);
+        Solver forTwoCores = new Solver(MatrixProduct.forCores(1, 2, 0.000_01), stop::join);
         CompletableFuture<Void> other =
-                CompletableFuture.runAsync(() -> forTwoCores.solve(core, false), Thread.ofPlatform()::start);
+                CompletableFuture.runAsync(() -> forTwoCores.solve(core), Thread.ofPlatform()::start);
         try {
             Poll.until("two solvers share the core", () -> SharedCores.existAmong(core));
             finish(challenge(1, 0));

@@ -12,6 +12,17 @@ import org.junit.jupiter.api.Test;
 /** Layouts that the saved outputs lack, written after public bug reports. Each is also fuzzed. */
 class ToolOutputTest {
     @Test
+    void theDriversVersionHasNoNoticeOfDeprecation() {
+        String head = "==============NVSMI LOG==============\n\n";
+        String old = "Driver Version : 610.57.04 [Deprecated; will be removed in CUDA 14.0. Use KMD Version instead]\n";
+        String gpu = "Attached GPUs : 1\nGPU 00000000:18:00.0\n    Product Name : NVIDIA H100 80GB HBM3\n";
+
+        for (String version : List.of(old, "KMD Version : 610.57.04\n")) {
+            assertThat(ToolOutput.parse(head + version + gpu).driverVersion()).isEqualTo("610.57.04");
+        }
+    }
+
+    @Test
     void aCsvInALoopGivesEachGpusLastRow() {
         Report report = parse("""
                 $ nvidia-smi --query-gpu=index,name,memory.total,power.draw,temperature.gpu --format=csv,nounits -l 1

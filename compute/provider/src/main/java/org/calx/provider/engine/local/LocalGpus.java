@@ -91,11 +91,20 @@ record LocalGpus(
 
     @Override
     public Supplier<Engine> probeEngine(Collection<String> gpus) {
+        return engine("probes", gpus);
+    }
+
+    @Override
+    public Supplier<Engine> challengeEngine(Collection<String> gpus) {
+        return engine("challenges", gpus);
+    }
+
+    private Supplier<Engine> engine(String name, Collection<String> gpus) {
         Machine part = machine.withGpus(machine.gpusOf(positions(gpus)));
         return () -> {
             // A driver that was loaded again has yet to create its device files.
             Machine.detect(tools, 0);
-            return new LocalEngine(tools, allocations.folder().resolveSibling("probes"), part);
+            return new LocalEngine(tools, allocations.folder().resolveSibling(name), part);
         };
     }
 

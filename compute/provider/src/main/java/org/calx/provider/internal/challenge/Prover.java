@@ -21,6 +21,11 @@ public interface Prover {
     /** Returns the versions of the kernel and the container runtimes, by program. */
     Map<String, String> versions();
 
+    /** Returns how fast its slowest GPU has done a challenge's work, in trillions of operations a second. */
+    default Optional<Integer> measuredTops() {
+        return Optional.empty();
+    }
+
     /**
      * Starts a challenge's work, or stops it if its devices are needed. Call it until it returns an outcome.
      *

@@ -35,4 +35,7 @@ public interface GpuControl {
 
     /** Prepares an engine that has only these GPUs, and no leases of tenants. The supplier calls the driver, on any thread. */
     Supplier<Engine> probeEngine(Collection<String> gpus);
+
+    /** The same for challenges, which may still be stopping when a probe starts. */
+    Supplier<Engine> challengeEngine(Collection<String> gpus);
 }

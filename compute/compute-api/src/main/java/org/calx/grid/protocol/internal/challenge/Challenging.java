@@ -7,7 +7,7 @@ import org.calx.service.method.Field;
 
 /** The messages of a challenge. An agent fetches it, commits to all rows of its answer, and opens those that the venue then draws. */
 public final class Challenging {
-    /** How long the work takes at the graded speed. */
+    /** How long the work takes at the measured speed. */
     public static final long WORK_S = 30;
 
     /** How long an agent works before it gives up, from when it has the challenge. */
@@ -15,6 +15,9 @@ public final class Challenging {
 
     /** How many rows are opened. An answer that lacks half passes once in 65,536 times. */
     public static final int OPENED_ROWS = 16;
+
+    /** The highest speed that an agent may state, which bounds the work. */
+    public static final int MAX_TOPS = 20_000;
 
     private Challenging() {}
 
@@ -26,7 +29,14 @@ public final class Challenging {
             @Field(value = "The node's name.", max = 100) String node,
 
             @Field(value = "The versions of its software, such as `kernel` and `runc`.", max = 16)
-            Map<String, String> versions) {}
+            Map<String, String> versions,
+
+            @Field(
+                    value = "How fast its slowest GPU has done a challenge's work. Below its graded TFLOPS, those count.",
+                    unit = "TOPS",
+                    min = 0,
+                    max = MAX_TOPS)
+            Optional<Integer> measuredTops) {}
 
     /** What a node should compute now. */
     public record OpenChallenge(

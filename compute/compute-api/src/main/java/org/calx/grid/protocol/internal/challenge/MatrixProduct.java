@@ -40,9 +40,6 @@ public record MatrixProduct(
     /** Over half, so that one GPU cannot hold the matrices of two. */
     private static final double GPU_MEMORY_SHARE = 0.6;
 
-    /** GPUs are graded in BF16, and those for data centres multiply bytes twice as fast. */
-    private static final int GPU_INT8_SPEEDUP = 2;
-
     private static final int GPU_ALIGNMENT = 32;
     private static final double MULTIPLICATIONS_PER_TFLOP = 0.5e12;
     private static final int MATRIX_SHIFT = 44;
@@ -54,11 +51,15 @@ public record MatrixProduct(
         return new MatrixProduct(seed, cores, rows, CORE_ORDER, (int) Math.ceil(entries / rows));
     }
 
-    /** Returns the work for GPUs of a graded speed and memory. */
-    public static MatrixProduct forGpus(long seed, int gpus, double tflops, long memoryMib) {
+    /**
+     * Returns the work for GPUs.
+     *
+     * @param tops the trillions of operations on bytes that each does in a second
+     */
+    public static MatrixProduct forGpus(long seed, int gpus, double tops, long memoryMib) {
         int width = aligned((memoryMib << 20) * GPU_MEMORY_SHARE / BLOCKS / GPU_DEPTH);
         return new MatrixProduct(
-                seed, gpus, aligned(entriesPerBlock(tflops * GPU_INT8_SPEEDUP, GPU_DEPTH) / width), GPU_DEPTH, width);
+                seed, gpus, aligned(entriesPerBlock(tops, GPU_DEPTH) / width), GPU_DEPTH, width);
     }
 
     private static double entriesPerBlock(double tflops, int depth) {
@@ -72,6 +73,11 @@ public record MatrixProduct(
     /** Returns the number of rows of all devices. */
     public long totalRows() {
         return (long) devices * rows;
+    }
+
+    /** Returns the seconds that a device needs at a speed in trillions of operations a second. */
+    public double secondsAt(double tops) {
+        return (double) rows * width * BLOCKS * depth / MULTIPLICATIONS_PER_TFLOP / tops;
     }
 
     /** Computes one sum of the answer. The row is counted through all devices. */
