@@ -153,6 +153,7 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     outputs("--delete", action="store_true", help="then delete them at the venue and the provider")
     add("cancel", "cancel a job", "job")("--array", action="store_true", help="and all of the array that it starts")
     add("jobs", "list your latest jobs, or an array's, with their times and costs")("array", type=int, nargs="?")
+    add("job", "show a job with its use of GPUs, power, CPU and memory", "job")
     add("prices", "list what is offered, as JSON")("--model", help="only this model")
     rent = add("rent", "show the total of the cheapest match, ask, and reserve it")
     rent("--model", help=argparse.SUPPRESS)

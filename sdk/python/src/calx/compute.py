@@ -14,6 +14,7 @@ from typing import Any
 from calx import (
     _arguments,
     _failures,
+    _job_usage,
     _offers,
     _secrets,
     _tenders,
@@ -148,6 +149,8 @@ def _call(client: Client, options: argparse.Namespace) -> int:
             return 0 if jobs.status(job["job_id"])["job"]["state"] == "succeeded" else code
         case "jobs":
             _print_jobs(jobs.runs(options.array), options.json)
+        case "job":
+            _job_usage.show(client, options.job, options.json)
         case "cancel" if options.array:
             _print_jobs(client.send(grid.cancel_array(array_id=options.job))["jobs"][::-1], options.json)
         case "cancel" if options.json:

@@ -94,11 +94,14 @@ export type Invoice = { reference: string; month: string; complete: boolean; sel
 export type IssuedPaper = { number: string; title: string; account_id: number; issued: string; currency: string; tax: Decimal; total: Decimal };
 export type JobAck = { log_offset: number };
 export type JobId = { job_id: number };
+export type JobLoad = { gpu_percent?: number; gpu_memory_percent?: number; power_w?: number; cpu_percent?: number; memory_mib?: number };
+export type JobLoadPoint = { time_s: number; gpu_percent?: number; gpu_memory_percent?: number; power_w?: number; cpu_percent?: number; memory_mib?: number };
 export type JobOrder = { job_id: number; attempt: number; lease_id: number; name: string; setup: string; command: string; env: Record<string, string>; folder_bytes: number; folder_sha256: string; time_limit_s: number };
 export type JobPage = { jobs: Array<JobView>; continuation?: string };
 export type JobRun = { job_id: number; name: string; lease_id: number; state: "queued" | "running" | "succeeded" | "failed" | "cancelled"; attempt: number; exit_code?: number; message?: string; array_id?: number; variables: Record<string, string>; started_s?: number; run_s: number; cost: Decimal; array_index?: number; rerun_job_id?: number };
 export type JobRunPage = { jobs: Array<JobRun>; continuation?: string };
 export type JobStatus = { job: JobView; is_delivering: boolean; is_provider_away: boolean; outputs?: Outputs; note?: string };
+export type JobUsage = { job: JobView; simulated: boolean; is_of_nodes: boolean; latest: JobLoad; mean: JobLoad; peak: JobLoad; points: Array<JobLoadPoint> };
 export type JobView = { job_id: number; name: string; lease_id: number; state: "queued" | "running" | "succeeded" | "failed" | "cancelled"; attempt: number; exit_code?: number; message?: string };
 export type JoinToken = { token: string; expires_s: number };
 export type Joined = { cluster_id: number; account_id: number; currency: string; heartbeat_s: number };
@@ -169,6 +172,7 @@ export type ReplacementView = { request_by_s: number; tender_id?: number; correc
 export type ReplicaView = { job_id: number; version: number; state: "waiting" | "starting" | "ready" | "unhealthy" | "draining"; message?: string };
 export type Report = { sequence: number; intervals: Array<Interval>; complete: Array<Complete> };
 export type ReportPage = { reports: Array<SignedReport>; continuation?: string };
+export type ReportedLoad = { job_id: number; load: JobLoad };
 export type RequestedMonth = { instrument_name: string; lots: number; remaining_lots: number; offered_lots: number; offered_price?: Decimal; mark_price?: Decimal };
 export type Runway = { workload: string; lease_id: number; per_hour: Decimal; until_s?: number; limit?: "budget" | "monthly_budget" | "money" | "allowance"; money_until_s?: number; budget_until_s?: number };
 export type SavedCopy = { archive: string; bytes: number; saved_s: number; kept_until_s?: number; ticket?: string };
@@ -392,7 +396,7 @@ export type Methods = {
   /** Starts the attestation of a node's GPUs. */ 'public/grid.agent_get_nonce': { params: { secret: string; node: string }; result: Nonce };
   /** Proves a GPU's identity for an hour, with its certificates and its signed report of the node's nonce. */ 'public/grid.agent_attest': { params: { secret: string; node: string; uuid: string; certificates: string; report: string }; result: AttestedGpu };
   /** Unties a UUID from its device, after a wrong or dishonest pairing. */ 'private/grid.forget_attestation': { params: { uuid: string }; result: string };
-  /** Reports a node's software versions, and returns its open challenge. */ 'public/grid.agent_poll_challenge': { params: { secret: string; node: string; versions: Record<string, string> }; result: OpenChallenge };
+  /** Reports a node's software versions, and returns its open challenge. */ 'public/grid.agent_poll_challenge': { params: { secret: string; node: string; versions: Record<string, string>; measured_tops?: number }; result: OpenChallenge };
   /** Commits to the answer to a challenge, and returns the rows to open. */ 'public/grid.agent_commit_rows': { params: { secret: string; node: string; seed: number; root?: string }; result: DrawnRows };
   /** Opens the drawn rows of an answer, which the venue then checks. */ 'public/grid.agent_open_rows': { params: { secret: string; node: string; seed: number; rows: Array<OpenedRow> }; result: string };
   /** Places a standing bid. */ 'private/grid.buy': { params: { request_id: string; model: string; gpus: number; node_gpus?: number; start_s: number; hours: number; price: Decimal | number; expires_s?: number; all_or_nothing?: boolean; grade?: "a" | "b" | "c"; region?: string; one_interconnect?: boolean }; result: LeaseOrder };
@@ -443,6 +447,8 @@ export type Methods = {
   /** Returns a model's lowest price and free machines over time. */ 'public/grid.get_price_history': { params: { model: string; hours?: number }; result: PriceHistory };
   /** Returns how many of a model are free in the coming hours or days. */ 'public/grid.get_availability': { params: { model: string; step_hours?: number; count?: number }; result: Availability };
   /** Returns the activity, memory and power of a lease's nodes over time. */ 'private/grid.get_lease_usage': { params: { lease_id: number }; result: LeaseUsage };
+  /** Returns a job's use of GPUs, power, CPU and memory over time. */ 'private/grid.get_job_usage': { params: { job_id: number }; result: JobUsage };
+  /** Reports what the cluster's running jobs use. */ 'public/grid.agent_report_loads': { params: { secret: string; jobs: Array<ReportedLoad> }; result: string };
   /** Gives carbon credits to an account. */ 'private/grid.import_credits': { params: { account_id: number; credits: Array<Credit> }; result: Outcome };
   /** Offers the account's carbon credits of a project. */ 'private/grid.offer_credits': { params: { project: string; price?: Decimal | number }; result: string };
   /** Lists the carbon credits on offer, and the account's own, up to 1,000 rows. */ 'private/grid.get_credits': { params: Record<string, never>; result: Array<CreditView> };

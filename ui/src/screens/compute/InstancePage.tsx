@@ -6,6 +6,7 @@ import { InstanceDisk } from './InstanceDisk';
 import { JobOutput } from './Jobs';
 import { TerminalPanel } from './TerminalPanel';
 import { UrlAccess } from './UrlAccess';
+import { Usage } from './Usage';
 import { useGrid } from './useGrid';
 import { hasDisk, type Instance } from './useInstances';
 
@@ -37,6 +38,7 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
                 </Body>
               </Panel>
             )}
+            {instance.job_id !== undefined && <Usage key={instance.job_id} jobId={instance.job_id} />}
           </>
         )}
       </Loaded>

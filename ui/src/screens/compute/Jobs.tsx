@@ -5,13 +5,14 @@ import css from './compute.module.css';
 import { StateBadge } from './LeaseTable';
 import { Share } from './Share';
 import type { Job } from './types';
+import { Usage } from './Usage';
 import { useGrid } from './useGrid';
 
 const JOBS_SEARCHED = 200;
 const LOG_POLL_MS = 1_000;
 const MAX_LOG_CHARS = 100_000;
 
-/** A lease's jobs, and the output of the chosen one or else the latest. */
+/** A lease's jobs, and the output and usage of the chosen one or else the latest. */
 export function Jobs({ leaseId, mayRun }: { leaseId: number; mayRun: boolean }) {
   const { t, l, call } = useGrid();
   const { value, error } = usePolled<{ jobs: Job[] }>('private/grid.get_jobs', { count: JOBS_SEARCHED });
@@ -67,6 +68,7 @@ export function Jobs({ leaseId, mayRun }: { leaseId: number; mayRun: boolean }) 
           </Body>
         </Panel>
       )}
+      {shown && <Usage key={shown.job_id} jobId={shown.job_id} />}
     </>
   );
 }

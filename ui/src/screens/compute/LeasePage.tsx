@@ -2,10 +2,8 @@ import {
   Ask,
   Badge,
   Body,
-  Chart,
   Code,
   Columns,
-  Empty,
   Facts,
   Loaded,
   Meter,
@@ -28,6 +26,7 @@ import type { Info, Lease, Quote } from './types';
 import { SellIdle } from './Reselling';
 import { Share } from './Share';
 import { TerminalPanel } from './TerminalPanel';
+import { Usage } from './Usage';
 import { useGrid } from './useGrid';
 import { useWholePrice } from './useWholePrice';
 
@@ -179,33 +178,6 @@ function Actions({ lease, nowS, currency }: { lease: Lease; nowS: number; curren
         </>
       )}
     </>
-  );
-}
-
-function Usage({ leaseId }: { leaseId: number }) {
-  const { t, l } = useGrid();
-  const usage = usePolled<{
-    points: { time_s: number; utilisation_percent?: number; memory_percent?: number }[];
-    simulated: boolean;
-  }>('private/grid.get_lease_usage', { lease_id: leaseId });
-  const line = (key: 'utilisation_percent' | 'memory_percent') =>
-    (usage.value?.points ?? []).flatMap((at) => (at[key] === undefined ? [] : { x: at.time_s * 1000, y: at[key] }));
-  const series = [
-    { name: l.utilisation, kind: 'area' as const, points: line('utilisation_percent') },
-    { name: l.memory, points: line('memory_percent') },
-  ];
-  return (
-    <Panel title={l.usage} actions={usage.value?.simulated && <Badge>{t.simulated}</Badge>}>
-      <Loaded answer={usage}>
-        {() =>
-          series.some(({ points }) => points.length > 0) ? (
-            <Chart label={l.usage} x="time" suffix="%" decimals={0} include={[0, 100]} height={200} series={series} />
-          ) : (
-            <Empty>{l.noUsage}</Empty>
-          )
-        }
-      </Loaded>
-    </Panel>
   );
 }
 

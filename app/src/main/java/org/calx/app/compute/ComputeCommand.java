@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
             RunningCommands.RunJobCommand.class,
             BuyerCommands.ListLeasesCommand.class,
             JobsCommand.class,
+            ShowJobCommand.class,
             SecretsCommand.class,
             ColleagueCommands.ShareCommand.class,
             ColleagueCommands.OrphansCommand.class,

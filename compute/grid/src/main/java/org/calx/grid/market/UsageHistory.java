@@ -14,6 +14,11 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
+import org.calx.annotation.Internal;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.internal.JobLoads.JobUsage;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.state.Job;
 
 /** Samples the readings of each running lease's nodes. The step grows with the lease's age, so a month has about 700 samples. */
 public final class UsageHistory {
@@ -24,12 +29,25 @@ public final class UsageHistory {
 
     private final Grid grid;
     private final Map<Long, Long> dueS = new HashMap<>();
+    private final JobUsageHistory jobs;
     private long lookedS;
     private long prunedS;
 
     /** Follows the leases of this grid. */
     public UsageHistory(Grid grid) {
         this.grid = grid;
+        jobs = new JobUsageHistory(grid, grid.clock, grid.jobs, grid.leases);
+    }
+
+    /** Returns the samples of single jobs. */
+    @Internal
+    public JobUsageHistory jobs() {
+        return jobs;
+    }
+
+    /** Returns the time between two samples at an age. */
+    static long stepS(long ageS) {
+        return Math.max(MIN_STEP_S, ageS / STEPS_PER_AGE);
     }
 
     /** Takes the samples that are due. */
@@ -53,6 +71,7 @@ public final class UsageHistory {
             if (nowS - prunedS > Amounts.HOUR_S) {
                 prunedS = nowS;
                 grid.sql().update("DELETE FROM usage_sample WHERE time_s < ?", nowS - KEPT_S);
+                jobs.prune(nowS - KEPT_S);
             }
             return null;
         });
@@ -107,6 +126,15 @@ public final class UsageHistory {
                                         known(row.getInt(3)),
                                         known(row.getInt(4))),
                                 lease.id));
+    }
+
+    /** A job's samples. Needs a transaction. */
+    @Internal
+    public JobUsage of(Job job, JobView view) {
+        Optional<Lease> lease = grid.leases.find(job.leaseId);
+        LeaseUsage nodes = lease.map(this::of).orElse(new LeaseUsage(false, List.of()));
+        boolean hasGpus = lease.filter(each -> !Enrolment.CPU.equalsIgnoreCase(each.model)).isPresent();
+        return jobs.of(job, view, hasGpus ? nodes : new LeaseUsage(nodes.simulated(), List.of()));
     }
 
     private static Optional<Integer> known(int reading) {

@@ -1,5 +1,6 @@
 package org.calx.grid.methods;
 
+import static org.calx.service.ServiceMethods.command;
 import static org.calx.service.ServiceMethods.query;
 
 import java.util.List;
@@ -18,6 +19,14 @@ import org.calx.grid.service.GridService;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
 import org.calx.service.method.Access;
+import java.util.stream.Stream;
+import org.calx.grid.api.Running.JobId;
+import org.calx.grid.state.Job;
+import org.calx.grid.api.internal.JobLoads.JobLoad;
+import org.calx.grid.api.internal.JobLoads.JobLoadPoint;
+import org.calx.grid.api.internal.JobLoads.JobUsage;
+import org.calx.grid.api.internal.JobLoads.ReportLoads;
+import org.calx.grid.api.internal.JobLoads.ReportedLoad;
 
 /** The series behind the charts of the Compute page. */
 record ChartMethods(GridService service, ServiceMethods<Grid> methods) {
@@ -51,5 +60,34 @@ record ChartMethods(GridService service, ServiceMethods<Grid> methods) {
                                                 Examples.NOW_S, Optional.of(95), Optional.of(80), Optional.of(5_200)))))
                         .errors(GridErrors.NOT_FOUND),
                 (caller, id) -> service.usageHistory.of(service.grid.leases.owned(caller.accountId(), id.leaseId())));
+        jobs();
+    }
+
+    private void jobs() {
+        JobLoad load = JobLoad.of(Stream.of(95, 80, 5_200, 1_150, 96_000).map(Optional::of).toList());
+        methods.stored(
+                query(
+                                "get_job_usage",
+                                Access.READ,
+                                "Returns a job's use of GPUs, power, CPU and memory over time.",
+                                new JobId(5),
+                                new JobUsage(Examples.JOB, false, false, load, load, load, List.of(new JobLoadPoint(Examples.NOW_S, load))))
+                        .errors(GridErrors.NOT_FOUND),
+                (caller, id) -> {
+                    Job job = service.grid.jobs.owned(caller.accountId(), id.jobId());
+                    return service.usageHistory.of(job, job.view());
+                });
+        methods.stored(
+                command(
+                                "agent_report_loads",
+                                Access.PUBLIC,
+                                "Reports what the cluster's running jobs use.",
+                                new ReportLoads(Examples.HEX, List.of(new ReportedLoad(5, load))),
+                                "ok")
+                        .errors(GridErrors.NOT_AUTHORISED),
+                (_, report) -> {
+                    service.usageHistory.jobs().onReport(service.registry.authenticate(report.secret()).id, report.jobs());
+                    return "ok";
+                });
     }
 }

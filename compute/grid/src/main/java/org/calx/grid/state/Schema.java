@@ -82,6 +82,13 @@ public final class Schema {
             CREATE INDEX usage_sample_time ON usage_sample (time_s);
             """;
 
+    /** A reading of -1 is unknown. */
+    private static final String JOB_SAMPLES = """
+            CREATE TABLE job_sample (job BIGINT, time_s BIGINT, gpu INTEGER NOT NULL, gpu_memory INTEGER NOT NULL,
+                watts INTEGER NOT NULL, cpu INTEGER NOT NULL, memory_mib INTEGER NOT NULL, PRIMARY KEY (job, time_s));
+            CREATE INDEX job_sample_time ON job_sample (time_s);
+            """;
+
     /** Earlier leases are dated by their first billed hour. */
     private static final String RENTALS = """
             CREATE TABLE rental (lease BIGINT PRIMARY KEY, agreed_s BIGINT NOT NULL, length_s BIGINT NOT NULL);
@@ -153,7 +160,8 @@ public final class Schema {
             Owners.MIGRATION + Unclaimed.MIGRATION,
             CardJournal.MIGRATION,
             RentTax.MIGRATION,
-            "ALTER TABLE book_trade ADD COLUMN net_micros BIGINT;");
+            "ALTER TABLE book_trade ADD COLUMN net_micros BIGINT;",
+            JOB_SAMPLES);
 
     private Schema() {}
 }

@@ -46,6 +46,7 @@ final class Agent implements AutoCloseable {
     private final WorkingFolders folders;
     private final Sessions sessions;
     private final IdleWatch idleWatch;
+    private final LoadWatch loadWatch;
     private List<String> features;
     private Set<String> unproven = Set.of();
     private final int heartbeatS;
@@ -81,6 +82,7 @@ final class Agent implements AutoCloseable {
         deliveries = new Deliveries(engine, journal, holdings);
         sessions = new Sessions(engine, link);
         idleWatch = new IdleWatch(engine);
+        loadWatch = new LoadWatch(engine);
         outputs = new Outputs(engine, link, folder, clock);
         // The machine may have been restarted, and lost its GPUs.
         journal.deliveries().values().forEach(delivery -> delivery.proven = null);
@@ -147,6 +149,7 @@ final class Agent implements AutoCloseable {
             steps.attempt("follow the plan", this::reconcile);
         }
         steps.attempt("report idle leases", () -> idleWatch.report(link, runs, nodes.readings(), clock.instant()));
+        steps.attempt("report loads", () -> loadWatch.report(link, runs, nodes.readings().values(), clock.instant()));
         steps.attempt("save working folders", () -> folders.upload(nowS));
         if (nowS - usageS >= heartbeatS) {
             steps.attempt("report usage", this::reportUsage);

@@ -12,6 +12,7 @@ import org.calx.provider.Check;
 import org.calx.provider.ToolException;
 import org.calx.provider.internal.FolderShelf;
 import org.calx.provider.internal.PortableDisks;
+import org.calx.annotation.Internal;
 
 /**
  * What holds leases and runs jobs: this machine, Slurm or Kubernetes.
@@ -112,6 +113,12 @@ public interface Engine {
 
     /** The CPU time that a running job's processes have used, if the engine knows it. */
     default Optional<Long> cpuMs(JobKey job) {
+        return Optional.empty();
+    }
+
+    /** What a running job has of its machine, if the engine knows it. */
+    @Internal
+    default Optional<Footprint> footprint(JobKey job) {
         return Optional.empty();
     }
 

@@ -66,6 +66,17 @@ class LocalEngineTest extends EngineConformance {
     }
 
     @Test
+    void aJobsMemoryIsThatOfAllItsProcesses() {
+        Assignment lease = hold(slot());
+        String holder = "(x=$(head -c 8388608 /dev/zero | tr '\\0' x); echo full; sleep 613; echo $x) & ";
+        Job job = job(lease, holder + holder + "wait");
+        submit(lease, job);
+        Poll.slowlyUntil("both have their 8 MiB", () -> log(job).contains("full\nfull\n"));
+
+        assertThat(engine().footprint(job.key()).orElseThrow().memoryMib()).isBetween(16L, 64L);
+    }
+
+    @Test
     void aTenantSeesNothingOfAnotherOrOfTheHost() throws IOException {
         Assignment first = hold(slot());
         Assignment second = hold(slot());

@@ -43,6 +43,8 @@ class ClientExitCodesTest {
             new Case(3, "calx job run missing.yaml"),
             new Case(3, "calx job download 1 results"),
             new Case(3, "calx lease show 99"),
+            new Case(0, "calx job show 1"),
+            new Case(3, "calx job show 99"),
             new Case(3, "calx volume put corpus missing"),
             new Case(5, "calx volume list --url $URL_WITHOUT_COMPUTE"));
 

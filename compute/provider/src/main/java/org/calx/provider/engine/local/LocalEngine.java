@@ -30,6 +30,7 @@ import org.calx.provider.engine.local.LastingDisks.Label;
 import org.calx.provider.internal.FolderShelf;
 import org.calx.provider.internal.PortableDisks;
 import org.calx.provider.internal.gpu.GpuControl;
+import org.calx.provider.engine.Footprint;
 
 /**
  * Rents out this machine. Each lease gets its own cores, memory limit, user id and scratch file system, and runs each job
@@ -150,7 +151,7 @@ public final class LocalEngine implements Engine {
     }
 
     private boolean wasUsed(long leaseId) {
-        return attempts(leaseId).anyMatch(job -> !Trial.isTrial(job))
+        return Tenancy.attempts(home(leaseId)).anyMatch(job -> !Trial.isTrial(job))
                 || Tenancy.idleRun(home(leaseId)).hasStarted();
     }
 
@@ -162,6 +163,11 @@ public final class LocalEngine implements Engine {
     @Override
     public Optional<Long> cpuMs(JobKey job) {
         return run(job).first().map(CpuTime::ofTreeMs);
+    }
+
+    @Override
+    public Optional<Footprint> footprint(JobKey job) {
+        return run(job).footprint(machine);
     }
 
     @Override
@@ -351,15 +357,11 @@ public final class LocalEngine implements Engine {
     private List<Run> runs(long leaseId) {
         int units = holding(leaseId).map(holding -> holding.units().size()).orElse(0);
         long nowS = Instant.now().getEpochSecond();
-        return attempts(leaseId)
+        return Tenancy.attempts(home(leaseId))
                 .map(this::run)
                 .filter(LocalRun::hasStarted)
                 .map(run -> run.read(run.units().map(List::size).orElse(units), nowS))
                 .toList();
-    }
-
-    private Stream<JobKey> attempts(long leaseId) {
-        return Tenancy.attempts(home(leaseId));
     }
 
     @Override

@@ -17,6 +17,8 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
+import org.calx.provider.engine.Footprint;
+import org.calx.provider.internal.PciAddress;
 
 /** The accounting of one attempt: a folder that a small supervisor writes, which outlives the agent. */
 record LocalRun(JobKey job, Path folder) {
@@ -90,6 +92,15 @@ record LocalRun(JobKey job, Path folder) {
     /** Empty for a run of an older agent, which had its whole lease. */
     Optional<List<Integer>> units() {
         return Disk.load(folder.resolve("units.json"), Integer[].class).map(List::of);
+    }
+
+    /** Empty unless it runs. */
+    Optional<Footprint> footprint(Machine machine) {
+        List<String> gpus = units().orElse(List.of()).stream()
+                .filter(unit -> unit < machine.gpus().size())
+                .flatMap(unit -> machine.pciAddress(unit).flatMap(PciAddress::find).stream())
+                .toList();
+        return first().map(root -> new Footprint(CpuTime.ofTreeMs(root), ResidentMemory.ofTreeMib(root), gpus));
     }
 
     /** Notes the lasting disk that it gets. */

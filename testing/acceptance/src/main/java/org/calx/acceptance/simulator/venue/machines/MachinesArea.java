@@ -153,7 +153,8 @@ public final class MachinesArea implements Area {
         Stream.of("agent_get_nonce", "agent_attest", "forget_attestation")
                 .forEach(name -> reasons.put(Actions.fullName(name), "simulated GPUs have no certificates"));
 
-        reasons.put(Actions.fullName("agent_report_idle"), "simulated programs use no CPU time");
+        Stream.of("agent_report_idle", "agent_report_loads")
+                .forEach(name -> reasons.put(Actions.fullName(name), "simulated programs use no CPU time"));
         return reasons;
     }
 }
