@@ -8,6 +8,7 @@ from calx.errors import ApiError, CalxError, OutcomeUnknown, Unreachable
 from calx.frames import frame
 from calx.jobs import Jobs
 from calx.request import Request
+from calx.scripting import Compute, Job, JobFailed, Volume
 from calx.ssh import Ssh
 from calx.streams import Gap, Message
 
@@ -17,13 +18,17 @@ __all__ = [
     "Book",
     "CalxError",
     "Client",
+    "Compute",
     "Gap",
+    "Job",
+    "JobFailed",
     "Jobs",
     "Message",
     "OutcomeUnknown",
     "Request",
     "Ssh",
     "Unreachable",
+    "Volume",
     "backtest",
     "frame",
 ]

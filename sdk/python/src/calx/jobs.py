@@ -4,6 +4,7 @@ import base64
 import codecs
 import hashlib
 import io
+import json
 import os
 import random
 import secrets as tokens
@@ -46,7 +47,7 @@ class Jobs:
 
     def run(
         self,
-        file: str | PathLike[str],
+        file: str | PathLike[str] | Mapping[str, object],
         *,
         lease_id: int | None = None,
         hours: Decimal | None = None,
@@ -68,11 +69,13 @@ class Jobs:
         `array` is a number of jobs, or items such as `LR=0.1,0.01`; the result is then the first job. For jobs that
         wait, `confirm_queue` is asked in place of `confirm`. `say` learns what is not sent, and why a job would wait.
         `rerun_failed` names an earlier array, whose failed and cancelled jobs replace those of the file.
+        A mapping stands for the content of a file in the current folder.
         """
-        path = Path(file)
+        path = Path("job.yaml" if isinstance(file, Mapping) else file)
         given = {"lease_id": lease_id, "hours": hours, "env": dict(env or {}), "secrets": dict(secrets or {})}
         task: dict[str, Any] = {name: value for name, value in given.items() if value is not None}
-        task["file"] = job_text(path)
+        # JSON is YAML.
+        task["file"] = json.dumps(dict(file), default=str) if isinstance(file, Mapping) else job_text(path)
         extras: dict[str, Any] = {"array": list(array) or None, "may_wait": wait or None, "max_price": max_price}
         extras["rerun_failed"] = rerun_failed
         batch = task | {name: value for name, value in extras.items() if value is not None}

@@ -57,6 +57,12 @@ class PythonSdkTest {
                         .containsPattern("Ran [1-9]");
             }
         }
+        try (SdkVenue venue = SdkVenue.withServices(folder)) {
+            Map<String, String> environment = new HashMap<>(venue.environment());
+            environment.put("PYTHONPATH", folder.resolve("installed").toString());
+            assertThat(Tools.run(folder, environment, bin + "/python", "sdk/python/tests/test_scripting.py"))
+                    .containsPattern("Ran [1-9]");
+        }
     }
 
     @Test
