@@ -1,12 +1,12 @@
 package org.calx.app.provider;
 
+import java.util.List;
 import java.util.concurrent.Callable;
+import org.calx.provider.Check;
+import org.calx.provider.agent.Provider;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import java.util.List;
-import org.calx.provider.Check;
-import org.calx.provider.agent.Provider;
 
 /** {@code calx provider selftest}. */
 @Command(

@@ -15,8 +15,8 @@ import org.jspecify.annotations.NullMarked;
 /** The file that a provider sends in after {@code calx provider selftest}: its checks, and what the machine's own tools print. */
 @NullMarked
 final class SelfTestReport {
-    private static final List<String> COMMANDS = List.of(
-            "uname -srm", "podman --version", "docker --version", "nvidia-smi -q -x", "nvidia-smi topo -m");
+    private static final List<String> COMMANDS =
+            List.of("uname -srm", "podman --version", "docker --version", "nvidia-smi -q -x", "nvidia-smi topo -m");
 
     private SelfTestReport() {}
 
@@ -27,8 +27,7 @@ final class SelfTestReport {
             List<String> command = List.of(line.split(" "));
             provider.tools().find(command.getFirst()).ifPresent(_ -> outputs.put(line, run(provider.tools(), command)));
         }
-        Map<String, Object> report =
-                new TreeMap<>(Map.of("checks", checks, "outputs", outputs));
+        Map<String, Object> report = new TreeMap<>(Map.of("checks", checks, "outputs", outputs));
         Path file = Disk.folder(provider.folder(), "rwx------").resolve("selftest.json");
         Disk.write(file, ApiJson.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsString(report) + "\n");
         return file;

@@ -157,7 +157,8 @@ public final class GridProvider implements ServiceProvider {
                 tunnels -> new Relay(RelaySettings.of(config), tickets.passes(), tunnels::claim));
         service.cardDesk = CardDesk.of(grid, CardSettings.read(config), clock);
         service.unclaimedDesk = new UnclaimedDesk(grid, service.cardDesk.cards(), files.unclaimed());
-        service.challenges = new Challenges(grid, grid.clock, grid.nodes, grid.tenancies, grid.parties.relations(), GradeRules.read(config));
+        service.challenges = new Challenges(
+                grid, grid.clock, grid.nodes, grid.tenancies, grid.parties.relations(), GradeRules.read(config));
         routeData(service, api, files);
         GridMethods.declare(service, api, config);
         return service;

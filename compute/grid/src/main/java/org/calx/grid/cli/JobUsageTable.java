@@ -15,7 +15,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record JobUsageTable(BuyerClient client, Terminal terminal) {
     /** In the order of {@link JobLoad#readings}. */
-    private static final List<String> LABELS = List.of("GPU use (%)", "GPU memory (%)", "GPU power (W)", "CPU (%)", "memory (MiB)");
+    private static final List<String> LABELS =
+            List.of("GPU use (%)", "GPU memory (%)", "GPU power (W)", "CPU (%)", "memory (MiB)");
 
     /** Prints one job. */
     public void show(long jobId) {

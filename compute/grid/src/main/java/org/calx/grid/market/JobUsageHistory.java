@@ -63,8 +63,7 @@ public final class JobUsageHistory {
                         .sql()
                         .update(
                                 "INSERT INTO job_sample VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING",
-                                Stream.concat(Stream.of(job.id, nowS), readings)
-                                        .toArray());
+                                Stream.concat(Stream.of(job.id, nowS), readings).toArray());
             }
         }
     }
@@ -120,7 +119,14 @@ public final class JobUsageHistory {
         long endS = job.endedS == 0 ? Long.MAX_VALUE : job.endedS;
         return nodes.points().stream()
                 .filter(at -> job.startedS != 0 && job.startedS <= at.timeS() && at.timeS() < endS)
-                .map(at -> new JobLoadPoint(at.timeS(), new JobLoad(at.utilisationPercent(), at.memoryPercent(), at.powerW(), Optional.empty(), Optional.empty())))
+                .map(at -> new JobLoadPoint(
+                        at.timeS(),
+                        new JobLoad(
+                                at.utilisationPercent(),
+                                at.memoryPercent(),
+                                at.powerW(),
+                                Optional.empty(),
+                                Optional.empty())))
                 .toList();
     }
 
@@ -130,7 +136,9 @@ public final class JobUsageHistory {
         for (int at = 0; at < samples.size(); at++) {
             long timeS = samples.get(at).timeS();
             long stepS = UsageHistory.stepS(timeS - samples.getFirst().timeS());
-            long spanS = at + 1 == samples.size() ? stepS : Math.min(samples.get(at + 1).timeS() - timeS, stepS + MAX_DELAY_S);
+            long spanS = at + 1 == samples.size()
+                    ? stepS
+                    : Math.min(samples.get(at + 1).timeS() - timeS, stepS + MAX_DELAY_S);
             Optional<Integer> value = samples.get(at).load().readings().get(reading);
             sum += value.orElse(0) * spanS;
             knownS += value.isPresent() ? spanS : 0;

@@ -6,19 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.Charts.LeaseUsage;
 import org.calx.grid.api.Charts.UsagePoint;
 import org.calx.grid.api.Renting.LeaseState;
-import org.calx.grid.protocol.Health.NodeHealth;
-import org.calx.grid.state.Amounts;
-import org.calx.grid.state.Grid;
-import org.calx.grid.state.Lease;
-import org.calx.grid.state.Placement;
-import org.calx.annotation.Internal;
 import org.calx.grid.api.Running.JobView;
 import org.calx.grid.api.internal.JobLoads.JobUsage;
 import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Health.NodeHealth;
+import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
+import org.calx.grid.state.Lease;
+import org.calx.grid.state.Placement;
 
 /** Samples the readings of each running lease's nodes. The step grows with the lease's age, so a month has about 700 samples. */
 public final class UsageHistory {
@@ -133,7 +133,8 @@ public final class UsageHistory {
     public JobUsage of(Job job, JobView view) {
         Optional<Lease> lease = grid.leases.find(job.leaseId);
         LeaseUsage nodes = lease.map(this::of).orElse(new LeaseUsage(false, List.of()));
-        boolean hasGpus = lease.filter(each -> !Enrolment.CPU.equalsIgnoreCase(each.model)).isPresent();
+        boolean hasGpus = lease.filter(each -> !Enrolment.CPU.equalsIgnoreCase(each.model))
+                .isPresent();
         return jobs.of(job, view, hasGpus ? nodes : new LeaseUsage(nodes.simulated(), List.of()));
     }
 

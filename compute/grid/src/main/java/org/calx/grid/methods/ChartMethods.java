@@ -5,6 +5,7 @@ import static org.calx.service.ServiceMethods.query;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.calx.grid.api.Charts.Availability;
 import org.calx.grid.api.Charts.FreeSlot;
 import org.calx.grid.api.Charts.GetAvailability;
@@ -15,18 +16,17 @@ import org.calx.grid.api.Charts.PricePoint;
 import org.calx.grid.api.Charts.UsagePoint;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseId;
-import org.calx.grid.service.GridService;
-import org.calx.grid.state.Grid;
-import org.calx.service.ServiceMethods;
-import org.calx.service.method.Access;
-import java.util.stream.Stream;
 import org.calx.grid.api.Running.JobId;
-import org.calx.grid.state.Job;
 import org.calx.grid.api.internal.JobLoads.JobLoad;
 import org.calx.grid.api.internal.JobLoads.JobLoadPoint;
 import org.calx.grid.api.internal.JobLoads.JobUsage;
 import org.calx.grid.api.internal.JobLoads.ReportLoads;
 import org.calx.grid.api.internal.JobLoads.ReportedLoad;
+import org.calx.grid.service.GridService;
+import org.calx.grid.state.Grid;
+import org.calx.grid.state.Job;
+import org.calx.service.ServiceMethods;
+import org.calx.service.method.Access;
 
 /** The series behind the charts of the Compute page. */
 record ChartMethods(GridService service, ServiceMethods<Grid> methods) {
@@ -64,14 +64,22 @@ record ChartMethods(GridService service, ServiceMethods<Grid> methods) {
     }
 
     private void jobs() {
-        JobLoad load = JobLoad.of(Stream.of(95, 80, 5_200, 1_150, 96_000).map(Optional::of).toList());
+        JobLoad load = JobLoad.of(
+                Stream.of(95, 80, 5_200, 1_150, 96_000).map(Optional::of).toList());
         methods.stored(
                 query(
                                 "get_job_usage",
                                 Access.READ,
                                 "Returns a job's use of GPUs, power, CPU and memory over time.",
                                 new JobId(5),
-                                new JobUsage(Examples.JOB, false, false, load, load, load, List.of(new JobLoadPoint(Examples.NOW_S, load))))
+                                new JobUsage(
+                                        Examples.JOB,
+                                        false,
+                                        false,
+                                        load,
+                                        load,
+                                        load,
+                                        List.of(new JobLoadPoint(Examples.NOW_S, load))))
                         .errors(GridErrors.NOT_FOUND),
                 (caller, id) -> {
                     Job job = service.grid.jobs.owned(caller.accountId(), id.jobId());
@@ -86,7 +94,9 @@ record ChartMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "ok")
                         .errors(GridErrors.NOT_AUTHORISED),
                 (_, report) -> {
-                    service.usageHistory.jobs().onReport(service.registry.authenticate(report.secret()).id, report.jobs());
+                    service.usageHistory
+                            .jobs()
+                            .onReport(service.registry.authenticate(report.secret()).id, report.jobs());
                     return "ok";
                 });
     }

@@ -24,10 +24,10 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Tenancies;
 import org.calx.grid.state.parts.Transactions;
+import org.calx.service.facts.RelatedParties;
 import org.calx.service.method.ApiException;
 import org.calx.table.internal.Accelerator;
 import org.calx.table.internal.Accelerators;
-import org.calx.service.facts.RelatedParties;
 
 /**
  * Challenges all of a provider's idle devices at once, and judges the answers. Times are real, and a restart drops open challenges.
@@ -96,7 +96,12 @@ public final class Challenges {
 
     /** Challenges the nodes of this table. */
     public Challenges(
-            Transactions transactions, GridClock clock, Table<Node> nodes, Tenancies tenancies, RelatedParties relations, GradeRules rules) {
+            Transactions transactions,
+            GridClock clock,
+            Table<Node> nodes,
+            Tenancies tenancies,
+            RelatedParties relations,
+            GradeRules rules) {
         this.transactions = transactions;
         this.clock = clock;
         this.nodes = nodes;
@@ -271,10 +276,12 @@ public final class Challenges {
     private int units(Node node, long leaseId) {
         long nowS = clock.nowS();
         if (leaseId != 0) {
-            return isInUse(leaseId) ? 0 : node.bookings.stream()
-                    .filter(booking -> booking.lease.id == leaseId && booking.covers(nowS))
-                    .mapToInt(booking -> booking.units)
-                    .sum();
+            return isInUse(leaseId)
+                    ? 0
+                    : node.bookings.stream()
+                            .filter(booking -> booking.lease.id == leaseId && booking.covers(nowS))
+                            .mapToInt(booking -> booking.units)
+                            .sum();
         }
         return node.freeUnits(nowS, nowS + COMMIT_S, false);
     }
@@ -291,7 +298,11 @@ public final class Challenges {
 
     private void settle(long nodeId) {
         Challenge challenge = openByNode.get(nodeId);
-        if (challenge != null && challenge.leaseId != 0 && challenge.verdict == null && challenge.root == null && isInUse(challenge.leaseId)) {
+        if (challenge != null
+                && challenge.leaseId != 0
+                && challenge.verdict == null
+                && challenge.root == null
+                && isInUse(challenge.leaseId)) {
             // Its buyer has taken the devices back, so a missing answer is no evidence.
             openByNode.remove(nodeId);
             return;

@@ -10,8 +10,10 @@ import static org.calx.grid.Market.h100;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.calx.grid.Market;
 import org.calx.grid.MarketTestBase;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
@@ -23,6 +25,7 @@ import org.calx.grid.api.Tasks.RunTask;
 import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
@@ -32,9 +35,6 @@ import org.calx.model.AccountStatus;
 import org.calx.model.ApiKey;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.Test;
-import java.util.Map;
-import org.calx.grid.Market;
-import org.calx.grid.client.SimulatedCluster;
 
 /** Where a job file runs, and what a preempted job costs. */
 class TasksTest extends MarketTestBase {
@@ -112,19 +112,24 @@ class TasksTest extends MarketTestBase {
         Price spot = new Price("H100", BigDecimal.TEN, false, Optional.of(BigDecimal.ONE), 0);
         market.cluster(SELLER, "DE", 1, spot);
         JobView job = run(SPOT);
-        market.call(
-                ALICE,
-                "set_renewal",
-                Map.of("lease_id", job.leaseId(), "budget", 100),
-                Object.class);
+        market.call(ALICE, "set_renewal", Map.of("lease_id", job.leaseId(), "budget", 100), Object.class);
         market.rent(BOB, h100(8, 9, Tier.STANDARD));
         market.pass(10);
         SimulatedCluster rival = market.cluster(RIVAL, "DE", 1, spot);
         // Without its ticks, the job never ends.
         for (int minute = 0; minute < 200; minute++) {
             market.clusters.forEach(SimulatedCluster::meter);
-            rival.plan().jobs().forEach(order -> market.agents.reportJob(new Work.ReportJob(
-                    Digests.hex("cluster-2"), order.jobId(), order.attempt(), JobState.RUNNING, Optional.empty(), Optional.empty(), 0, "")));
+            rival.plan()
+                    .jobs()
+                    .forEach(order -> market.agents.reportJob(new Work.ReportJob(
+                            Digests.hex("cluster-2"),
+                            order.jobId(),
+                            order.attempt(),
+                            JobState.RUNNING,
+                            Optional.empty(),
+                            Optional.empty(),
+                            0,
+                            "")));
             market.skip(60);
         }
 
@@ -136,7 +141,9 @@ class TasksTest extends MarketTestBase {
         market.call(ALICE, "cancel_job", Map.of("job_id", job.jobId()), JobView.class);
         market.pass(10);
         market.settle();
-        assertThat(market.gain(RIVAL).doubleValue()).as("8 GPUs for 200 minutes at 1").isBetween(26.3, 26.7);
+        assertThat(market.gain(RIVAL).doubleValue())
+                .as("8 GPUs for 200 minutes at 1")
+                .isBetween(26.3, 26.7);
         assertThat(market.held(ALICE)).isZero();
     }
 

@@ -19,10 +19,10 @@ import org.calx.grid.api.internal.JobLoads.JobLoad;
 import org.calx.grid.api.internal.JobLoads.JobUsage;
 import org.calx.grid.api.internal.JobLoads.ReportLoads;
 import org.calx.grid.api.internal.JobLoads.ReportedLoad;
+import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.state.Digests;
 import org.calx.service.method.Caller;
-import org.calx.grid.client.SimulatedCluster;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

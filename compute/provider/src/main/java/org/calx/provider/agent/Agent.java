@@ -149,7 +149,9 @@ final class Agent implements AutoCloseable {
             steps.attempt("follow the plan", this::reconcile);
         }
         steps.attempt("report idle leases", () -> idleWatch.report(link, runs, nodes.readings(), clock.instant()));
-        steps.attempt("report loads", () -> loadWatch.report(link, runs, nodes.readings().values(), clock.instant()));
+        steps.attempt(
+                "report loads",
+                () -> loadWatch.report(link, runs, nodes.readings().values(), clock.instant()));
         steps.attempt("save working folders", () -> folders.upload(nowS));
         if (nowS - usageS >= heartbeatS) {
             steps.attempt("report usage", this::reportUsage);

@@ -80,7 +80,8 @@ final class ChallengeResponder implements AutoCloseable {
 
     /** Answers a node's open challenge, if it has a new one. Work that a tenant has interrupted gets no answer. */
     void respond(String node, long maxWorkS) {
-        Challenging.PollChallenge poll = new Challenging.PollChallenge(link.secret(), node, versionsOf(node), provers.get(node).measuredTops());
+        Challenging.PollChallenge poll = new Challenging.PollChallenge(
+                link.secret(), node, versionsOf(node), provers.get(node).measuredTops());
         Challenging.OpenChallenge open =
                 link.rpc().call(METHOD + "poll_challenge", poll, Challenging.OpenChallenge.class);
         challengedNodes = open.challengedNodes();

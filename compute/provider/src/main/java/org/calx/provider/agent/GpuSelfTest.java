@@ -68,10 +68,11 @@ record GpuSelfTest(Tools tools, Path folder, Site site, GpuControl gpus) {
 
     private List<Check> gradeAndChallenge() {
         Measurement measured = new Grader(tools, folder, site).measure();
-        String found = String.format(Locale.ROOT, "%.0f TFLOPS, memory %.0f GB/s", measured.tflops(), measured.memoryGbps())
-                + (measured.allReduceGbps() == null
-                        ? ""
-                        : ", all-reduce " + Math.round(measured.allReduceGbps()) + " GB/s");
+        String found =
+                String.format(Locale.ROOT, "%.0f TFLOPS, memory %.0f GB/s", measured.tflops(), measured.memoryGbps())
+                        + (measured.allReduceGbps() == null
+                                ? ""
+                                : ", all-reduce " + Math.round(measured.allReduceGbps()) + " GB/s");
         List<Check> checks = new ArrayList<>();
         checks.add(Check.require("grade", measured.tflops() > 0, found, "right products", "replace the faulty GPU"));
         checks.addAll(attempt("challenge", () -> List.of(challenge(measured.tflops()))));
@@ -102,7 +103,11 @@ record GpuSelfTest(Tools tools, Path folder, Site site, GpuControl gpus) {
         boolean isRight = LongStream.rangeClosed(1, count)
                 .map(gpu -> gpu * product.rows() - 1)
                 .allMatch(row -> RowTree.verify(
-                        product, root, row, MatrixProduct.BLOCKS - 1, Base64.getDecoder().decode(rows.open(row).data())));
+                        product,
+                        root,
+                        row,
+                        MatrixProduct.BLOCKS - 1,
+                        Base64.getDecoder().decode(rows.open(row).data())));
         String found = tops + " TOPS, answered " + (isRight ? "rightly" : "wrongly") + " in " + tookS + " s";
         return Check.advise("challenge", isRight && tookS <= Challenging.MAX_WORK_S, found, required, remedy);
     }

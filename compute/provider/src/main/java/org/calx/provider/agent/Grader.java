@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Benchmark;
@@ -20,7 +21,6 @@ import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Measurement;
 import org.calx.provider.internal.cluster.ClusterEngine;
-import org.calx.api.internal.env.Environment;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.telemetry.Metric;
 

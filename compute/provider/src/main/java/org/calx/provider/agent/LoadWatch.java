@@ -76,8 +76,8 @@ final class LoadWatch {
     static JobLoad load(Footprint used, Collection<Reading> readings, Optional<Integer> cpuPercent) {
         List<Report> reports = readings.stream()
                 .flatMap(reading -> reading.reports().stream())
-                .map(report -> report.only(
-                        text -> PciAddress.find(text).filter(used.gpus()::contains).isPresent()))
+                .map(report -> report.only(text ->
+                        PciAddress.find(text).filter(used.gpus()::contains).isPresent()))
                 .filter(report -> report.gpus().size() == used.gpus().size())
                 .toList();
         Reading own = new Reading(reports, List.of());

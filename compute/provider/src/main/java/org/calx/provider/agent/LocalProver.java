@@ -9,18 +9,18 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.protocol.internal.challenge.Challenging;
 import org.calx.grid.protocol.internal.challenge.MatrixProduct;
 import org.calx.grid.protocol.internal.challenge.RowTree;
+import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.challenge.Prover;
 import org.calx.provider.internal.challenge.SharedCores;
 import org.calx.provider.internal.challenge.Solver;
-import java.util.function.BooleanSupplier;
-import org.calx.provider.Disk;
 import org.calx.provider.internal.vm.Hypervisor;
 
 /** Computes challenges on this machine's devices while no tenant uses them. */

@@ -2,11 +2,14 @@ package org.calx.provider.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -25,9 +28,6 @@ import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.internal.CudaProbe;
-import java.nio.file.Path;
-import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 
 /** Rents whole nodes from their engine as a buyer would, and runs a job on them. @param image null for the provider's own environment */
 record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long leaseId) {

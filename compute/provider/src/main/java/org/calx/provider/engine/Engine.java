@@ -6,13 +6,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.annotation.Internal;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Check;
 import org.calx.provider.ToolException;
 import org.calx.provider.internal.FolderShelf;
 import org.calx.provider.internal.PortableDisks;
-import org.calx.annotation.Internal;
 
 /**
  * What holds leases and runs jobs: this machine, Slurm or Kubernetes.

@@ -29,10 +29,10 @@ import org.calx.provider.internal.gpu.GpuControl;
 import org.calx.testkit.process.Poll;
 import org.calx.testkit.process.ScriptedDriver;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
 
 /** Challenges of two scripted H100s, in real containers. Only the grade's image has a Python, which is a stand-in. */
 @Tag("system")
@@ -87,7 +87,8 @@ class GpuChallengeTest {
         LocalProver prover = new LocalProver(tools, folder, SITE, engine);
 
         assertThat(answer(prover, SMALL, 600).root()).isPresent();
-        byte[] row = Base64.getDecoder().decode(prover.open(List.of(63L)).getFirst().data());
+        byte[] row =
+                Base64.getDecoder().decode(prover.open(List.of(63L)).getFirst().data());
         assertThat(RowTree.verify(SMALL, answer(prover, SMALL, 600).root().orElseThrow(), 63, 255, row))
                 .isTrue();
 
@@ -123,7 +124,9 @@ class GpuChallengeTest {
     @Tag("long")
     void realPyTorchOnTheCpuComputesWhatTheVenueChecks() throws IOException {
         assumeTrue(
-                tools.attempt(List.of("python3", "-c", "import torch, numpy"), "").status() == 0,
+                tools.attempt(List.of("python3", "-c", "import torch, numpy"), "")
+                                .status()
+                        == 0,
                 "needs a python3 with PyTorch and NumPy");
         MatrixProduct product = new MatrixProduct(4_503_599_627_370_495L, 2, 4_128, 64, 8);
         String program = GpuSolver.PROGRAM.replaceFirst("f\"cuda:.*", "'cpu'");
@@ -138,7 +141,11 @@ class GpuChallengeTest {
                         ByteBuffer.wrap(Files.readAllBytes(folder.resolve("rows-1")))));
         assertThat(LongStream.of(0, 4_095, 4_096, 4_128, 8_255))
                 .allMatch(row -> RowTree.verify(
-                        product, rows.root(), row, (int) (row % 256), Base64.getDecoder().decode(rows.open(row).data())));
+                        product,
+                        rows.root(),
+                        row,
+                        (int) (row % 256),
+                        Base64.getDecoder().decode(rows.open(row).data())));
     }
 
     private Prover.Outcome answer(LocalProver prover, MatrixProduct product, long maxWorkS) {

@@ -71,7 +71,10 @@ public final class JobLoads {
             boolean isOfNodes,
 
             @Field("The last readings.") JobLoad latest,
-            @Field("The mean of the points, each weighted by the time that it stands for.") JobLoad mean,
+
+            @Field("The mean of the points, each weighted by the time that it stands for.")
+            JobLoad mean,
+
             @Field("The highest of each reading.") JobLoad peak,
 
             @Field("Oldest first, and further apart as an attempt gets older.")

@@ -15,6 +15,7 @@ import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Trial;
 
 /**
  * Decides which of the machine's GPUs or cores each lease has.
@@ -53,10 +54,9 @@ record Allocations(Machine machine, GpuReset reset, Path folder, Set<Integer> av
     /**
      * Gives a lease as many units as its slots have. Its running jobs keep theirs.
      *
-     * @param wasUsed whether its tenant may have left data in the units that it gives up
      * @throws ToolException if other leases leave too few, or its jobs have too many
      */
-    Holding follow(Assignment lease, Supplier<Stream<LocalRun>> running, boolean wasUsed) {
+    Holding follow(Assignment lease, Supplier<Stream<LocalRun>> running) {
         long leaseId = lease.leaseId();
         Holding before = of(leaseId).orElse(null);
         int wanted = lease.slots().stream().mapToInt(Slot::units).sum();
@@ -84,12 +84,18 @@ record Allocations(Machine machine, GpuReset reset, Path folder, Set<Integer> av
             logins.stop();
             units.sort(Comparator.comparing(unit -> !busy.contains(unit)));
             List<Integer> freed = units.subList(wanted, units.size());
-            if (wasUsed) {
+            if (wasUsed(leaseId)) {
                 reset.clean(List.copyOf(freed));
             }
             freed.clear();
         }
         return save(leaseId, new Holding(units.stream().sorted().toList(), before.uid(), before.cgroup()));
+    }
+
+    /** Whether a lease's tenant may have left data in its units. */
+    boolean wasUsed(long leaseId) {
+        return Tenancy.attempts(home(leaseId)).anyMatch(job -> !Trial.isTrial(job))
+                || Tenancy.idleRun(home(leaseId)).hasStarted();
     }
 
     private Holding allocate(Assignment lease, int units) {

@@ -20,6 +20,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Footprint;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
@@ -30,7 +31,6 @@ import org.calx.provider.engine.local.LastingDisks.Label;
 import org.calx.provider.internal.FolderShelf;
 import org.calx.provider.internal.PortableDisks;
 import org.calx.provider.internal.gpu.GpuControl;
-import org.calx.provider.engine.Footprint;
 
 /**
  * Rents out this machine. Each lease gets its own cores, memory limit, user id and scratch file system, and runs each job
@@ -133,7 +133,7 @@ public final class LocalEngine implements Engine {
                     + machine.gpus().size() + " GPU device files");
         }
         long leaseId = lease.leaseId();
-        Holding holding = allocations.follow(Engine.withSlots(lease, usable), () -> live(leaseId), wasUsed(leaseId));
+        Holding holding = allocations.follow(Engine.withSlots(lease, usable), () -> live(leaseId));
         // Its files stay when it lends units, and they may be in memory.
         int units = lease.slots().stream().mapToInt(Slot::units).sum();
         long memoryBytes = tenancy(leaseId).memoryBytes(units);
@@ -148,11 +148,6 @@ public final class LocalEngine implements Engine {
         }
         scratch.create();
         new JobNetworks(tools, home(lease.leaseId())).allow(Optional.ofNullable(blocked));
-    }
-
-    private boolean wasUsed(long leaseId) {
-        return Tenancy.attempts(home(leaseId)).anyMatch(job -> !Trial.isTrial(job))
-                || Tenancy.idleRun(home(leaseId)).hasStarted();
     }
 
     @Override
@@ -181,7 +176,7 @@ public final class LocalEngine implements Engine {
         holding(leaseId).ifPresent(_ -> tenancy(leaseId).clearAll());
         disks.release(leaseId);
         holding(leaseId).map(Holding::cgroup).ifPresent(Cgroup::remove);
-        if (wasUsed(leaseId)) {
+        if (allocations.wasUsed(leaseId)) {
             holding(leaseId).map(Holding::units).ifPresent(reset::clean);
         }
         new JobNetworks(tools, home(leaseId)).closeAll();

@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
+import org.calx.provider.engine.Footprint;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
 import org.calx.provider.engine.Run;
-import org.calx.provider.engine.Footprint;
 import org.calx.provider.internal.PciAddress;
 
 /** The accounting of one attempt: a folder that a small supervisor writes, which outlives the agent. */

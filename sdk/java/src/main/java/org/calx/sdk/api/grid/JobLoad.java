@@ -1,5 +1,4 @@
 package org.calx.sdk.api.grid;
 
-
 /** Generated; the API reference describes its fields. */
 public record JobLoad(Long gpuPercent, Long gpuMemoryPercent, Long powerW, Long cpuPercent, Long memoryMib) {}

@@ -32,7 +32,8 @@ public final class Challenging {
             Map<String, String> versions,
 
             @Field(
-                    value = "How fast its slowest GPU has done a challenge's work. Below its graded TFLOPS, those count.",
+                    value =
+                            "How fast its slowest GPU has done a challenge's work. Below its graded TFLOPS, those count.",
                     unit = "TOPS",
                     min = 0,
                     max = MAX_TOPS)

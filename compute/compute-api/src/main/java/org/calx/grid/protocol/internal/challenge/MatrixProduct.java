@@ -58,8 +58,7 @@ public record MatrixProduct(
      */
     public static MatrixProduct forGpus(long seed, int gpus, double tops, long memoryMib) {
         int width = aligned((memoryMib << 20) * GPU_MEMORY_SHARE / BLOCKS / GPU_DEPTH);
-        return new MatrixProduct(
-                seed, gpus, aligned(entriesPerBlock(tops, GPU_DEPTH) / width), GPU_DEPTH, width);
+        return new MatrixProduct(seed, gpus, aligned(entriesPerBlock(tops, GPU_DEPTH) / width), GPU_DEPTH, width);
     }
 
     private static double entriesPerBlock(double tflops, int depth) {
