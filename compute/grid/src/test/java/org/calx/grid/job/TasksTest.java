@@ -10,8 +10,10 @@ import static org.calx.grid.Market.h100;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.calx.grid.Market;
 import org.calx.grid.MarketTestBase;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.LeaseView;
@@ -25,6 +27,7 @@ import org.calx.grid.api.Tasks.Task;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
+import org.calx.grid.client.SimulatedCluster;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
@@ -106,6 +109,46 @@ class TasksTest extends MarketTestBase {
         assertThat(ended).returns(JobState.SUCCEEDED, JobView::state).returns(2, JobView::attempt);
         assertThat(market.gain(ALICE)).as("8 GPUs for 3 s at 0.90").isEqualByComparingTo("-0.006");
         assertThat(market.gain(RIVAL)).isEqualByComparingTo("0.006");
+        assertThat(market.held(ALICE)).isZero();
+    }
+
+    @Test
+    void aSpotJobThatHasRestartedRenewsWhereItIs() {
+        Price spot = new Price("H100", BigDecimal.TEN, false, Optional.of(BigDecimal.ONE), 0);
+        market.cluster(SELLER, "DE", 1, spot);
+        JobView job = run(SPOT);
+        market.call(ALICE, "set_renewal", Map.of("lease_id", job.leaseId(), "budget", 100), Object.class);
+        market.rent(BOB, h100(8, 9, Tier.STANDARD));
+        market.pass(10);
+        SimulatedCluster rival = market.cluster(RIVAL, "DE", 1, spot);
+        // Without its ticks, the job never ends.
+        for (int minute = 0; minute < 200; minute++) {
+            market.clusters.forEach(SimulatedCluster::meter);
+            rival.plan()
+                    .jobs()
+                    .forEach(order -> market.agents.reportJob(new Work.ReportJob(
+                            Digests.hex("cluster-2"),
+                            order.jobId(),
+                            order.attempt(),
+                            JobState.RUNNING,
+                            Optional.empty(),
+                            Optional.empty(),
+                            0,
+                            "")));
+            market.skip(60);
+        }
+
+        JobView later = market.call(ALICE, "get_job", Map.of("job_id", job.jobId()), Tasks.JobStatus.class)
+                .job();
+        assertThat(later).returns(JobState.RUNNING, JobView::state).returns(2, JobView::attempt);
+        LeaseView lease = market.lease(ALICE, later.leaseId());
+        assertThat(lease.endS() - lease.startS()).isEqualTo(4 * Market.HOUR);
+        market.call(ALICE, "cancel_job", Map.of("job_id", job.jobId()), JobView.class);
+        market.pass(10);
+        market.settle();
+        assertThat(market.gain(RIVAL).doubleValue())
+                .as("8 GPUs for 200 minutes at 1")
+                .isBetween(26.3, 26.7);
         assertThat(market.held(ALICE)).isZero();
     }
 

@@ -2,11 +2,14 @@ package org.calx.provider.agent;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -128,13 +131,31 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
         });
     }
 
-    private String output(String script, long maxS) {
-        return withJob(script, maxS, job -> {
-            Trial.failure(engine, await(() -> ended(job), job, maxS)).ifPresent(reason -> {
-                throw new ToolException(reason);
-            });
-            return log(job);
+    /**
+     * Runs a script that leaves files, unless it is stopped first.
+     *
+     * @param read takes its output and its working folder, before that is deleted
+     * @throws ToolException if the script fails
+     */
+    <T> Optional<T> collect(String script, BooleanSupplier isStopped, BiFunction<String, Path, Optional<T>> read) {
+        return withJob(script, MAX_S, job -> {
+            await(() -> isStopped.getAsBoolean() ? Optional.of(job) : ended(job).map(_ -> job), job, MAX_S);
+            return ended(job)
+                    .flatMap(run -> read.apply(
+                            logOfSuccess(job, run),
+                            engine.shelf(leaseId).orElseThrow().source()));
         });
+    }
+
+    private String output(String script, long maxS) {
+        return withJob(script, maxS, job -> logOfSuccess(job, await(() -> ended(job), job, maxS)));
+    }
+
+    private String logOfSuccess(Job job, Run run) {
+        Trial.failure(engine, run).ifPresent(reason -> {
+            throw new ToolException(reason);
+        });
+        return log(job);
     }
 
     private Optional<Run> ended(Job job) {

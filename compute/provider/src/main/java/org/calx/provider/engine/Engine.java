@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.annotation.Internal;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Check;
@@ -112,6 +113,12 @@ public interface Engine {
 
     /** The CPU time that a running job's processes have used, if the engine knows it. */
     default Optional<Long> cpuMs(JobKey job) {
+        return Optional.empty();
+    }
+
+    /** What a running job has of its machine, if the engine knows it. */
+    @Internal
+    default Optional<Footprint> footprint(JobKey job) {
         return Optional.empty();
     }
 

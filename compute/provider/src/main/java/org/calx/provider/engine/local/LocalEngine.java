@@ -20,6 +20,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Footprint;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.LogFile;
@@ -132,7 +133,7 @@ public final class LocalEngine implements Engine {
                     + machine.gpus().size() + " GPU device files");
         }
         long leaseId = lease.leaseId();
-        Holding holding = allocations.follow(Engine.withSlots(lease, usable), () -> live(leaseId), wasUsed(leaseId));
+        Holding holding = allocations.follow(Engine.withSlots(lease, usable), () -> live(leaseId));
         // Its files stay when it lends units, and they may be in memory.
         int units = lease.slots().stream().mapToInt(Slot::units).sum();
         long memoryBytes = tenancy(leaseId).memoryBytes(units);
@@ -149,11 +150,6 @@ public final class LocalEngine implements Engine {
         new JobNetworks(tools, home(lease.leaseId())).allow(Optional.ofNullable(blocked));
     }
 
-    private boolean wasUsed(long leaseId) {
-        return attempts(leaseId).anyMatch(job -> !Trial.isTrial(job))
-                || Tenancy.idleRun(home(leaseId)).hasStarted();
-    }
-
     @Override
     public Set<Long> usedByLogins() {
         return allocations.usedByLogins();
@@ -162,6 +158,11 @@ public final class LocalEngine implements Engine {
     @Override
     public Optional<Long> cpuMs(JobKey job) {
         return run(job).first().map(CpuTime::ofTreeMs);
+    }
+
+    @Override
+    public Optional<Footprint> footprint(JobKey job) {
+        return run(job).footprint(machine);
     }
 
     @Override
@@ -175,7 +176,7 @@ public final class LocalEngine implements Engine {
         holding(leaseId).ifPresent(_ -> tenancy(leaseId).clearAll());
         disks.release(leaseId);
         holding(leaseId).map(Holding::cgroup).ifPresent(Cgroup::remove);
-        if (wasUsed(leaseId)) {
+        if (allocations.wasUsed(leaseId)) {
             holding(leaseId).map(Holding::units).ifPresent(reset::clean);
         }
         new JobNetworks(tools, home(leaseId)).closeAll();
@@ -351,15 +352,11 @@ public final class LocalEngine implements Engine {
     private List<Run> runs(long leaseId) {
         int units = holding(leaseId).map(holding -> holding.units().size()).orElse(0);
         long nowS = Instant.now().getEpochSecond();
-        return attempts(leaseId)
+        return Tenancy.attempts(home(leaseId))
                 .map(this::run)
                 .filter(LocalRun::hasStarted)
                 .map(run -> run.read(run.units().map(List::size).orElse(units), nowS))
                 .toList();
-    }
-
-    private Stream<JobKey> attempts(long leaseId) {
-        return Tenancy.attempts(home(leaseId));
     }
 
     @Override

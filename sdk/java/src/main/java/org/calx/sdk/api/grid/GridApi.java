@@ -1014,7 +1014,7 @@ public final class GridApi {
         return Request.of("private/grid.forget_attestation", String.class).with("uuid", uuid);
     }
 
-    /** Reports a node's software versions, and returns its open challenge. */
+    /** Reports a node's software versions, and returns its open challenge. Optional: measured_tops. */
     public static Request<OpenChallenge> agentPollChallenge(String secret, String node, Map<String, String> versions) {
         return Request.of("public/grid.agent_poll_challenge", OpenChallenge.class)
                 .with("secret", secret)
@@ -1319,6 +1319,18 @@ public final class GridApi {
     /** Returns the activity, memory and power of a lease's nodes over time. */
     public static Request<LeaseUsage> getLeaseUsage(long leaseId) {
         return Request.of("private/grid.get_lease_usage", LeaseUsage.class).with("lease_id", leaseId);
+    }
+
+    /** Returns a job's use of GPUs, power, CPU and memory over time. */
+    public static Request<JobUsage> getJobUsage(long jobId) {
+        return Request.of("private/grid.get_job_usage", JobUsage.class).with("job_id", jobId);
+    }
+
+    /** Reports what the cluster's running jobs use. */
+    public static Request<String> agentReportLoads(String secret, List<ReportedLoad> jobs) {
+        return Request.of("public/grid.agent_report_loads", String.class)
+                .with("secret", secret)
+                .with("jobs", jobs);
     }
 
     /** Gives carbon credits to an account. */
