@@ -12,6 +12,10 @@ import org.calx.app.CsvText;
 import org.calx.records.internal.books.BookShapes.BookBalance;
 import org.calx.records.internal.books.BookShapes.BookLine;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.LinkedHashMap;
+import java.util.stream.Collectors;
 
 /**
  * A month's journal for another accounting system.
@@ -21,6 +25,8 @@ import org.calx.records.internal.books.BookShapes.MonthBooks;
 public record BookExport(MonthBooks books, Map<String, String> names) {
     /** Words with single spaces between them. hledger reads two spaces of any script, a semicolon or a leading bracket as syntax. */
     private static final String NAME = "(?U)[\\p{L}\\p{N}][^\\s;]*( [^\\s;]+)*";
+
+    private static final int CENT_DIGITS = 2;
 
     /**
      * Reads a table with the columns {@code account} and {@code name}.
@@ -49,23 +55,57 @@ public record BookExport(MonthBooks books, Map<String, String> names) {
         return names;
     }
 
-    /** One row for each leg, without opening balances, so that months can be imported one after another. */
+    /**
+     * One row for each leg, without opening balances, so that months can be imported one after another. Beside its exact amount, a leg
+     * has the change of its account's balance in whole cents. {@code Income:Rounding} takes what those leave of each entry.
+     */
     public List<String> csv() {
         List<String> rows = new ArrayList<>();
-        rows.add(CsvText.line(List.of("date", "entry", "kind", "account", "currency", "debit", "credit")));
-        for (BookLine line : books.journal()) {
-            String amount = line.amount().abs().toPlainString();
-            boolean isDebit = line.amount().signum() > 0;
-            rows.add(CsvText.line(List.of(
-                    line.date().toString(),
-                    entry(line),
-                    line.kind(),
-                    name(line.account()),
-                    line.currency(),
-                    isDebit ? amount : "",
-                    isDebit ? "" : amount)));
-        }
+        rows.add(CsvText.line(List.of(
+                "date", "entry", "kind", "account", "currency", "debit", "credit", "rounded_debit", "rounded_credit")));
+        Map<List<String>, BigDecimal> balances = new HashMap<>();
+        books.balances().forEach(each -> balances.put(List.of(each.currency(), each.account()), each.opening()));
+        books.journal().stream()
+                .collect(Collectors.groupingBy(BookExport::entry, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .forEach(legs -> roundEntry(legs, balances).forEach((leg, rounded) -> rows.add(row(leg, rounded))));
         return rows;
+    }
+
+    /** Returns each leg with its amount in whole cents, and adds the exact amounts to the balances. */
+    private static Map<BookLine, BigDecimal> roundEntry(List<BookLine> legs, Map<List<String>, BigDecimal> balances) {
+        BookLine first = legs.getFirst();
+        BookLine rounding =
+                new BookLine(first.date(), first.currency(), first.kind(), Chart.ROUNDING.title, BigDecimal.ZERO);
+        Map<BookLine, BigDecimal> rounded = new LinkedHashMap<>();
+        BigDecimal remainder = BigDecimal.ZERO;
+        for (BookLine leg : legs) {
+            BigDecimal balance = balances.merge(List.of(leg.currency(), leg.account()), leg.amount(), BigDecimal::add);
+            BigDecimal change = round(balance).subtract(round(balance.subtract(leg.amount())));
+            rounded.put(leg, change);
+            remainder = remainder.subtract(change);
+            if (leg.account().equals(Chart.ROUNDING.title)) {
+                rounding = leg;
+            }
+        }
+        if (remainder.signum() != 0) {
+            rounded.merge(rounding, remainder, BigDecimal::add);
+        }
+        return rounded;
+    }
+
+    private static BigDecimal round(BigDecimal amount) {
+        return amount.setScale(CENT_DIGITS, RoundingMode.HALF_UP);
+    }
+
+    private String row(BookLine leg, BigDecimal rounded) {
+        List<String> cells = new ArrayList<>(
+                List.of(leg.date().toString(), entry(leg), leg.kind(), name(leg.account()), leg.currency()));
+        for (BigDecimal amount : List.of(leg.amount(), rounded)) {
+            String text = amount.abs().toPlainString();
+            cells.addAll(amount.signum() > 0 ? List.of(text, "") : List.of("", text));
+        }
+        return CsvText.line(cells);
     }
 
     /** A journal that stands alone: it begins with the balances of the day before, which are no income of the month. */
