@@ -98,7 +98,8 @@ class ServicePaymentsTest {
         return question.movements().stream()
                 .map(each -> new Link(
                         Optional.of(each.event()),
-                        PaymentPurpose.of("usage", "lease", each.move().reference())))
+                        PaymentPurpose.of("usage", "lease", each.move().reference()),
+ List.of()))
                 .toList();
     }
 

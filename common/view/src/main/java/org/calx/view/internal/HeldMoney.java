@@ -39,6 +39,15 @@ public record HeldMoney(
      *
      * @param word such as {@code rent}
      * @param subject such as {@code lease}; empty for none
+     * @param legs what the service's journal has for it; none for a payment of an earlier release
      */
-    public record Purpose(String word, String subject, long subjectId) {}
+    public record Purpose(String word, String subject, long subjectId, List<Leg> legs) {}
+
+    /**
+     * A leg of an entry in a service's journal.
+     *
+     * @param type the entry's type, such as {@code usage}
+     * @param pocket the pocket of held cash that the amount leaves or enters
+     */
+    public record Leg(long entryId, String type, String purpose, String pocket, long micros) {}
 }

@@ -32,9 +32,6 @@ import org.junit.jupiter.api.Test;
 class StatementNamesTest extends MarketTestBase {
     private static final Peer DOWN = (_, _) -> CompletableFuture.failedFuture(new IllegalStateException("it is down"));
 
-    private final Peer grid = (method, params) ->
-            CompletableFuture.completedFuture(market.grid.api.call(method, Caller.operator(1, "days"), params));
-
     @Override
     protected String config() {
         return "commission.percent = 2.5";
@@ -48,8 +45,17 @@ class StatementNamesTest extends MarketTestBase {
         market.rent(BOB, h100(8, 2, Tier.STANDARD));
     }
 
-    /** All three forms, without times and with single spaces. */
     private String statements(int account, Peer... services) {
+        return statements(market, account, services);
+    }
+
+    static Peer grid(Market market) {
+        return (method, params) ->
+                CompletableFuture.completedFuture(market.grid.api.call(method, Caller.operator(1, "days"), params));
+    }
+
+    /** All three forms, without times and with single spaces. */
+    static String statements(Market market, int account, Peer... services) {
         int day = (int) LocalDate.ofInstant(Market.START, ZoneOffset.UTC).toEpochDay();
         StatementReader reader = new StatementReader("" + account, day);
         market.venue.exchange.feed(0).poll(reader, Integer.MAX_VALUE);
@@ -67,19 +73,30 @@ class StatementNamesTest extends MarketTestBase {
 
     @Test
     void eachLineSaysWhatItIsFor() {
-        assertThat(statements(BOB, DOWN, grid))
+        assertThat(statements(BOB, DOWN, grid(market)))
                 .contains("hold rent, lease 1 -20.00 99980.00")
                 .contains("""
                         USD held by services amount balance
                          opening balance 0.00
                          hold rent, lease 1 20.00 20.00
-                         payment usage, lease 1 -19.50 0.50
-                         payment seller's commission, lease 1 -0.50 0.00
+                         payment usage, lease 1 -20.00 0.00
                          hold rent, lease 2 40.00 40.00
                          closing balance 40.00""")
                 .containsPattern("held_payment,[^,]+,\\d+,\"usage, lease 1\",,,-19.50,0.50,")
-                .contains("支付 卖方佣金，租约 1 -0.50 0.00");
-        assertThat(statements(SELLER, grid)).contains("hold payment usage, lease 1 19.50 100019.50");
+                .contains("trade_id,order_id,description\n")
+                .containsPattern("\"seller's commission, lease 1\",,,-0.50,0.00,-500000,0,,,\"usage, lease 1\"\n")
+                .contains("支付 计量用时，租约 1 -20.00 0.00");
+        assertThat(statements(SELLER, grid(market))).contains("hold payment usage, lease 1 19.50 100019.50");
+    }
+
+    /** The last release linked no payment to its entry. */
+    @Test
+    void anEarlierStatementKeepsItsWordsAndColumns() {
+        market.grid.runtime.transact(sql -> sql.update("DELETE FROM calx_deal_entry WHERE deal_kind = 'payment'"));
+
+        assertThat(statements(BOB, grid(market)))
+                .contains("payment usage, lease 1 -19.50 0.50\n payment seller's commission, lease 1 -0.50 0.00")
+                .contains("trade_id,order_id\n", "支付 卖方佣金，租约 1 -0.50 0.00");
     }
 
     @Test

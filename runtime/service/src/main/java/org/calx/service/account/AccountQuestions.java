@@ -28,6 +28,7 @@ import org.calx.service.facts.PaymentLinks;
 import org.calx.service.facts.PaymentLinks.Link;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
+import org.calx.service.facts.PaymentLegs;
 
 /** Both ends of the questions that {@code home} and {@code records} put to other services. Gateways do not offer them. */
 public final class AccountQuestions {
@@ -183,7 +184,8 @@ public final class AccountQuestions {
                 paymentId.filter(id -> id > 0),
                 paymentId
                         .flatMap(id -> PaymentLinks.purposeOf(sql, id))
-                        .orElseGet(() -> service.purpose(sql, movement.accountId(), movement.move())));
+                        .orElseGet(() -> service.purpose(sql, movement.accountId(), movement.move())),
+                paymentId.map(id -> new PaymentLegs(sql).of(id, movement.move())).orElse(List.of()));
     }
 
     private static PaymentPurpose purpose(Service service, Transaction sql, Moves of, int index) {

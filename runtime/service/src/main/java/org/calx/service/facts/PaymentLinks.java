@@ -9,6 +9,7 @@ import org.calx.model.JournalKind;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.method.Field;
 import org.calx.service.store.Transaction;
+import java.util.List;
 
 /**
  * Links each payment of a service to its purpose, and to the two events in which the exchange moved its cash.
@@ -35,7 +36,18 @@ public final class PaymentLinks {
             @Field("The payment's number in its service; absent for one of an earlier release.")
             Optional<Long> paymentId,
 
-            @Field("What it is for.") PaymentPurpose purpose) {}
+            @Field("What it is for.") PaymentPurpose purpose,
+
+            @Field("Its legs in the journal; none for a payment of an earlier release.")
+            List<LinkedLeg> legs) {}
+
+    /** A stored leg that a movement has carried out. */
+    public record LinkedLeg(
+            @Field("The number of its entry.") long entryId,
+            @Field("The type of that entry.") String type,
+            @Field("What the amount is.") String purpose,
+            @Field("The pocket of held cash that it leaves or enters.") String pocket,
+            @Field("The amount.") long micros) {}
 
     /** Stores the purpose of a payment in the transaction that orders it. */
     public static void add(Transaction sql, long paymentId, PaymentPurpose purpose) {

@@ -6,6 +6,12 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.calx.view.internal.HeldCash;
 import org.calx.view.internal.HeldMoney;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import org.calx.view.internal.HeldMoney.Leg;
+import org.calx.view.internal.HeldMoney.Purpose;
+import org.calx.view.records.StatementLine;
 
 /** Names an account's money outside its cash, and what services have moved, in English or Chinese. */
 record HeldWords(HeldMoney money, boolean isChinese) {
@@ -20,7 +26,12 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                     hedge line=套保额度,receivable price=价款,receivable payment=回款,premium=保费,collateral=担保品,\
                     claim=赔付,units=份额交易,creation=申购,redemption=赎回,distribution=分配,unit bid=份额出价,swap=互换,\
                     currency exchange=换汇,currency quote=换汇报价,currency deal=换汇交易,loan=贷款,receivable=应收款,\
-                    policy=保单,fund=基金,offer=卖单,pool=资产池,lock=锁定,refund=退款,chargeback=拒付,write_off=核销,rounding=尾差""".split(","))
+                    policy=保单,fund=基金,offer=卖单,pool=资产池,lock=锁定,refund=退款,chargeback=拒付,write_off=核销,rounding=尾差,\
+                    security=担保金,guarantee=第三方担保,reserve=准备金,undrawn=未支用,swept=归集资金,price=价款,\
+                    holder deposit=持有方押金,counterparty deposit=对手方押金,offered=报价金额,collected=已收款,sold rent=已转让租金,\
+                    release fee=提前释放费,green purchase=购买绿证或碳信用,availability credit=可用性补偿,maintenance credit=维护补偿,\
+                    damages=损害赔偿,close out=终止结算,close out correction=终止结算更正,deposit payout=押金赔付,\
+                    index adjustment=指数差额调整,debt payment=清偿欠款,outage usage=停机期间的用量,fund payout=基金付款""".split(","))
             .map(pair -> pair.split("="))
             .collect(Collectors.toUnmodifiableMap(pair -> pair[0], pair -> pair[1]));
 
@@ -43,6 +54,11 @@ record HeldWords(HeldMoney money, boolean isChinese) {
 
     /** What a line is for; empty where its table's title says so. */
     String subject(HeldCash part, HeldCash.Line line) {
+        return describe(line.journalId(), LegWords::forPayer).orElseGet(() -> shortSubject(part, line));
+    }
+
+    /** The same with the service's one word for a payment. */
+    String shortSubject(HeldCash part, HeldCash.Line line) {
         return switch (part.place()) {
             case HELD -> purpose(line.journalId()).orElse(text("reference") + " " + line.reference());
             case PENDING -> text("withdrawal") + " " + line.reference();
@@ -50,12 +66,35 @@ record HeldWords(HeldMoney money, boolean isChinese) {
         };
     }
 
+    /** Whether the journals of services name any line. */
+    boolean hasLegs() {
+        return money.purposes().values().stream().anyMatch(each -> !each.legs().isEmpty());
+    }
+
+    /** Whether two lines pay shares of one amount in one entry, such as a seller's part and its commission. */
+    boolean areOnePayment(HeldCash.Line line, HeldCash.Line next) {
+        Function<Leg, String> key = leg -> leg.entryId() + " " + LegWords.forPayer(leg);
+        Optional<String> payment = describe(line.journalId(), key);
+        return line.kind() == next.kind() && payment.isPresent() && payment.equals(describe(next.journalId(), key));
+    }
+
+    /** Such as {@code rent 100.00 + security 50.00, contract 3}; empty unless a service's journal has the legs. */
+    Optional<String> describe(long journalId, Function<Leg, String> naming) {
+        return find(journalId).filter(purpose -> !purpose.legs().isEmpty()).map(purpose -> {
+            List<String> parts = new ArrayList<>();
+            for (Leg leg : purpose.legs()) {
+                String word = naming.apply(leg);
+                // Chinese has another word for a deposit of cash.
+                String name = isChinese && "deposit".equals(word) ? "押金" : words(word);
+                parts.add(purpose.legs().size() == 1 ? name : name + " " + Words.cents(StatementLine.cents(leg.micros())));
+            }
+            return withDeal(String.join(" + ", parts), purpose);
+        });
+    }
+
     /** Such as {@code rent, lease 3}; empty unless a service has named the journal entry. */
     Optional<String> purpose(long journalId) {
-        if (money.purposes().isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.ofNullable(money.purposes().get(journalId)).map(purpose -> {
+        return find(journalId).map(purpose -> {
             // It leaves the buyer's hold, and would otherwise look like the buyer's cost.
             String word =
                     switch (purpose.word()) {
@@ -63,10 +102,20 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                         case "tax" -> "included VAT";
                         default -> purpose.word();
                     };
-            return purpose.subject().isEmpty()
-                    ? words(word)
-                    : words(word) + (isChinese ? "，" : ", ") + words(purpose.subject()) + " " + purpose.subjectId();
+            return withDeal(words(word), purpose);
         });
+    }
+
+    private Optional<Purpose> find(long journalId) {
+        return money.purposes().isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(money.purposes().get(journalId));
+    }
+
+    private String withDeal(String what, Purpose purpose) {
+        return purpose.subject().isEmpty()
+                ? what
+                : what + (isChinese ? "，" : ", ") + words(purpose.subject()) + " " + purpose.subjectId();
     }
 
     private String words(String code) {

@@ -40,6 +40,10 @@ public final class StatementCsv {
     private final Statement statement;
     private final HeldWords words;
     private final Consumer<String> out;
+
+    /** Only a statement with legs has the last column, so that an earlier one keeps the digest that was confirmed. */
+    private final boolean hasDescriptions;
+
     private final LineTimes times = new LineTimes();
     private final StringBuilder text = new StringBuilder();
     private final Map<String, String> symbolCells = new HashMap<>();
@@ -49,6 +53,7 @@ public final class StatementCsv {
 
     private StatementCsv(Statement statement, HeldMoney held, Consumer<String> out) {
         words = new HeldWords(held, false);
+        hasDescriptions = words.hasLegs();
         this.statement = statement;
         this.out = out;
         firstCells = CsvText.line(List.of(
@@ -64,7 +69,6 @@ public final class StatementCsv {
 
     /** The same with the account's money outside its cash. */
     public static void lines(Statement statement, HeldMoney held, Consumer<String> out) {
-        out.accept(CsvText.line(HEADER));
         new StatementCsv(statement, held, out).write();
     }
 
@@ -77,12 +81,12 @@ public final class StatementCsv {
             long beforeCents = StatementLine.cents(balanceMicros);
             balanceMicros += line.amountMicros();
             long cents = StatementLine.cents(balanceMicros);
-            row(
+            String row = cells(
                     held.currency(),
                     place + "_" + Words.kind(line),
                     Instant.EPOCH.plusNanos(line.timestampNs()),
                     line.journalId() == 0 ? "" : line.journalId(),
-                    name + words.subject(held, line),
+                    name + words.shortSubject(held, line),
                     "",
                     "",
                     Words.cents(cents - beforeCents),
@@ -91,11 +95,13 @@ public final class StatementCsv {
                     balanceMicros,
                     "",
                     "");
+            emit(row, words.describe(line.journalId(), LegWords::forPayer).orElse(""));
         }
         balance(held.currency(), "closing_" + place, name, held.closingMicros());
     }
 
     private void write() {
+        emit(CsvText.line(HEADER), "description");
         List<Conversion> conversions = new ArrayList<>();
         for (CashStatement cash : statement.cash()) {
             balance(cash.currency(), "opening_balance", cash.openingMicros());
@@ -179,7 +185,7 @@ public final class StatementCsv {
         text.append(',').append(line.amountMicros()).append(',').append(line.balanceMicros());
         number(cause.tradeId() != 0, cause.tradeId());
         number(cause.trade() != null, cause.orderId());
-        out.accept(text.toString());
+        emit(text.toString(), words.describe(line.journalId(), LegWords::forPayee).orElse(""));
     }
 
     private void number(boolean isPresent, long value) {
@@ -193,13 +199,21 @@ public final class StatementCsv {
         return CsvText.line(List.of(content));
     }
 
+    private void emit(String row, String description) {
+        out.accept(hasDescriptions ? row + "," + (description.isEmpty() ? "" : cell(description)) : row);
+    }
+
     private void row(Currency currency, Object... cells) {
+        emit(cells(currency, cells), "");
+    }
+
+    private String cells(Currency currency, Object... cells) {
         List<String> row = new ArrayList<>(HEADER.size());
 
         row.add(currency.name());
         for (Object cell : cells) {
             row.add(cell.toString());
         }
-        out.accept(firstCells + CsvText.line(row));
+        return firstCells + CsvText.line(row);
     }
 }

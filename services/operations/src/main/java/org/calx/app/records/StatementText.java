@@ -93,7 +93,9 @@ public final class StatementText {
                     .append(' ');
             Words.price(cell.append(Words.symbol(cause)).append(" at "), cause.priceMicros());
         } else {
-            cell.append(words.purpose(line.journalId()).orElseGet(() -> cause(cause)));
+            cell.append(words.describe(line.journalId(), LegWords::forPayee)
+                    .or(() -> words.purpose(line.journalId()))
+                    .orElseGet(() -> cause(cause)));
         }
     }
 
@@ -103,15 +105,21 @@ public final class StatementText {
         rows.add(List.of("", words.text("opening balance"), "", "", balance(held.openingMicros())));
         LineTimes times = new LineTimes();
         long balanceMicros = held.openingMicros();
-        for (HeldCash.Line line : held.lines()) {
-            long beforeCents = StatementLine.cents(balanceMicros);
+        long shownCents = StatementLine.cents(balanceMicros);
+        List<HeldCash.Line> lines = held.lines();
+        for (int index = 0; index < lines.size(); index++) {
+            HeldCash.Line line = lines.get(index);
             balanceMicros += line.amountMicros();
+            if (index + 1 < lines.size() && words.areOnePayment(line, lines.get(index + 1))) {
+                continue;
+            }
             rows.add(List.of(
                     times.timeOfDay(line.timestampNs()),
                     words.text(Words.kind(line)),
                     words.subject(held, line),
-                    Words.cents(StatementLine.cents(balanceMicros) - beforeCents),
+                    Words.cents(StatementLine.cents(balanceMicros) - shownCents),
                     balance(balanceMicros)));
+            shownCents = StatementLine.cents(balanceMicros);
         }
         rows.add(List.of("", words.text("closing balance"), "", "", balance(held.closingMicros())));
         return rows;

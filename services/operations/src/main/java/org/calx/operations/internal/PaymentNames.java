@@ -81,6 +81,9 @@ public final class PaymentNames {
                 bySender.put(senderId, service);
                 for (int index = 0; index < links.size(); index++) {
                     PaymentPurpose known = links.get(index).purpose();
+                    List<HeldMoney.Leg> legs = links.get(index).legs().stream()
+                            .map(leg -> new HeldMoney.Leg(leg.entryId(), leg.type(), leg.purpose(), leg.pocket(), leg.micros()))
+                            .toList();
                     long journalId = moves.get(index).line().journalId();
                     known.purpose()
                             .ifPresent(word -> purposes.put(
@@ -88,7 +91,7 @@ public final class PaymentNames {
                                     new Purpose(
                                             word,
                                             known.subject().orElse(""),
-                                            known.subjectId().orElse(0L))));
+                                            known.subjectId().orElse(0L), legs)));
                 }
                 return;
             }

@@ -12,6 +12,7 @@ import org.calx.service.money.Payments.Order;
 import org.calx.service.recovery.EntryNote;
 import org.calx.service.store.Transaction;
 import org.calx.support.Money;
+import org.calx.service.facts.PaymentLegs;
 
 /**
  * Moves a service's money. Held cash is paid only by {@link #post posting} an entry, and entry and payments commit together.
@@ -61,12 +62,18 @@ public record Journal(Payments payments, Transaction sql, LongSupplier clockS) {
         if (entry.legs().isEmpty() && entry.period().quantity() == 0) {
             return;
         }
-        new JournalStore(sql).append(entry, clockS.getAsLong());
+        long entryId = new JournalStore(sql).append(entry, clockS.getAsLong()).id();
+        if (entry.legs().stream().anyMatch(leg -> leg.kind() == Leg.Kind.HOLD)) {
+            new PaymentLegs(sql).linkLastHold(entryId);
+        }
         List<Order> orders = entry.legs().stream()
                 .filter(leg -> leg.kind() == Leg.Kind.PAYMENT)
                 .map(leg -> order(Step.PAY, leg, labels.apply(leg)))
                 .toList();
         payments.in(entry.currency()).start(sql, note(entry.deal(), entry.type(), entry.period()), orders);
+        if (!orders.isEmpty()) {
+            new PaymentLegs(sql).linkLastPayments(entryId, orders.size());
+        }
     }
 
     /**
