@@ -53,7 +53,7 @@ function Month({ summary }: Props) {
       columns={[
         { key: 'model', head: texts.model, start: true, cell: (row) => row.model },
         { key: 'hours', head: texts.hours, spare: true, cell: (row) => format.lots(row.hours, 1) },
-        { key: 'cost', head: texts.cost, cell: (row) => <Money value={row.cost} /> },
+        { key: 'cost', head: texts.cost, cell: (row) => <Money value={row.cost} currency={row.currency} /> },
         { key: 'hedged', head: texts.hedged, spare: true, cell: (row) => format.lots(row.hedged_hours) },
         {
           key: 'price',
@@ -62,7 +62,6 @@ function Month({ summary }: Props) {
           cell: (row) => <Money value={row.hedge_price} decimals={decimals} />,
         },
         { key: 'result', head: texts.hedgeResult, cell: (row) => <Money signed value={row.hedge_result} /> },
-        { key: 'net', head: texts.netCost, cell: (row) => <Money value={row.net_cost} currency={row.currency} /> },
       ]}
     />
   );

@@ -40,7 +40,6 @@ export interface Summary {
     hedged_hours: number;
     hedge_price?: number;
     hedge_result: number;
-    net_cost: number;
   }[];
   attention: Attention[];
   unavailable: string[];

@@ -18,6 +18,8 @@ import org.calx.view.CollateralView;
 import org.calx.view.VenueMirror;
 import org.calx.view.WithdrawalView;
 import org.calx.view.margin.Withdrawable;
+import org.calx.model.AccountStatus;
+import org.calx.model.Segregation;
 
 /** An account's money in one currency, all from one view of the ledger, so that its parts add up whatever other services do. */
 record Balances(VenueMirror venue, AccountView account, Currency currency) {
@@ -65,6 +67,40 @@ record Balances(VenueMirror venue, AccountView account, Currency currency) {
 
     private long marginMicros() {
         return Withdrawable.requiredMicros(account, currency);
+    }
+
+    /** What the exchange would accept as a withdrawal now. Its rules are those of {@code Outflows} in the core. */
+    long withdrawableMicros() {
+        ExchangeEvent.AccountAssigned assigned = venue.obligations().assignments().get(account.accountId);
+        AccountView owner = assigned != null && assigned.segregation() == Segregation.HOUSE
+                ? venue.accounts().get(assigned.memberAccountId())
+                : account;
+        if (account.status() != AccountStatus.ACTIVE
+                || owner.status() != AccountStatus.ACTIVE
+                || account.killSwitch().isPulled()
+                || venue.isInDefault(account)) {
+            return 0;
+        }
+        long micros = Withdrawable.micros(account, currency);
+        for (Currency each : Currency.values()) {
+            long spareMicros = Withdrawable.micros(owner, each) - guaranteedMicros(owner, each);
+            if (spareMicros < 0) {
+                return 0;
+            }
+            if (each == currency && owner == account) {
+                micros = spareMicros;
+            }
+        }
+        return currency.floorToMinorUnit(micros);
+    }
+
+    /** The debts of a clearing member's accounts, which its own cash must cover. */
+    private long guaranteedMicros(AccountView member, Currency owed) {
+        return venue.obligations().assignments().values().stream()
+                .filter(assigned -> assigned.memberAccountId() == member.accountId)
+                .map(assigned -> venue.accounts().get(assigned.accountId()))
+                .mapToLong(debtor -> Math.max(0, -debtor.coverMicros(owed)))
+                .sum();
     }
 
     /** The parts that add up to {@link #totalMicros}. */

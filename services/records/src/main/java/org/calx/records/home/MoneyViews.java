@@ -19,7 +19,6 @@ import org.calx.service.method.NoParams;
 import org.calx.service.store.Transaction;
 import org.calx.view.AccountView;
 import org.calx.view.VenueMirror;
-import org.calx.view.margin.Withdrawable;
 
 /** The one view of a customer's money: the ledger's balances, with what each service knows beyond them. */
 record MoneyViews(Context context) {
@@ -129,7 +128,7 @@ record MoneyViews(Context context) {
         return new MoneyBalance(
                 currency.name(),
                 Balances.decimal(micros.values().stream().reduce(0L, Math::addExact)),
-                Balances.decimal(currency.floorToMinorUnit(Withdrawable.micros(ledger.account(), currency))),
+                Balances.decimal(ledger.withdrawableMicros()),
                 micros.entrySet().stream()
                         .filter(part -> part.getValue() != 0 || part.getKey() == PartKind.FREE_CASH)
                         .map(part -> new MoneyPart(part.getKey(), Balances.decimal(part.getValue())))
