@@ -27,6 +27,8 @@ final class History implements Check {
     static final String LOST_HISTORY = "lost-history";
 
     private static final String GRID_PART = "service-grid";
+    private static final String HOME_PART = "service-home";
+    private static final String NOTIFICATIONS = "notifications";
     private static final String NEEDED_PARTS = Incident.VENUE + "|" + GRID_PART + "|node.*|gateway.*";
     private static final Duration LONG = Duration.ofHours(18);
 
@@ -138,14 +140,20 @@ final class History implements Check {
     }
 
     private boolean hasHeard(Customer customer, long sinceS, Predicate<JsonNode> isWanted) {
-        return world.setup().isSmall()
-                || world.incidents().since(Instant.ofEpochSecond(sinceS)).stream()
-                        .anyMatch(Incident::losesData)
-                || customer.api()
-                        .read("private/home.get_notifications", "'count': 200")
-                        .get("notifications")
-                        .valueStream()
-                        .anyMatch(notice -> isWanted.test(notice)
-                                && notice.get("time_ms").asLong() >= TimeUnit.SECONDS.toMillis(sinceS));
+        if (world.setup().isSmall()) {
+            world.tally().needsWholeVenue(NOTIFICATIONS);
+            return true;
+        }
+        if (world.incidents().since(Instant.ofEpochSecond(sinceS)).stream()
+                .anyMatch(each -> isLoss(each) || each.erased(HOME_PART, each.lostSince()))) {
+            world.tally().skipped(NOTIFICATIONS);
+            return true;
+        }
+        JsonNode page = customer.api().read("private/home.get_notifications", "'count': 200");
+        world.tally().judged(NOTIFICATIONS);
+        return page.get("notifications")
+                .valueStream()
+                .anyMatch(notice ->
+                        isWanted.test(notice) && notice.get("time_ms").asLong() >= TimeUnit.SECONDS.toMillis(sinceS));
     }
 }

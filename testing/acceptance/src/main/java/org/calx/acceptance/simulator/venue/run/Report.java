@@ -94,10 +94,14 @@ final class Report {
                         Collectors.mapping(
                                 method -> method.replaceFirst(".*\\W", ""), Collectors.joining(", ", "{", "}"))))
                 .forEach((prefix, names) -> out.println("  " + prefix + names));
-        out.printf("%-40s %9s %9s%n", "Check", "judged", "skipped");
+        out.printf("%-40s %9s %9s %12s%n", "Check", "judged", "skipped", "unavailable");
         tally.forEach((check, count) -> out.printf(
-                "  %-38s %9d %9d%s%n",
-                check, count.judged(), count.skipped(), count.hardlyJudged() ? "  FAILED: it hardly judged" : ""));
+                "  %-38s %9d %9d %12d%s%n",
+                check,
+                count.judged(),
+                count.skipped(),
+                count.unavailable(),
+                count.hardlyJudged() ? "  FAILED: it hardly judged" : ""));
         out.println("Stories: " + stories + ", failed: " + failed + ", simulated days: " + days);
     }
 }

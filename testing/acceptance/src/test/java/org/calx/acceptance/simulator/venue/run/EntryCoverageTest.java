@@ -56,8 +56,9 @@ class EntryCoverageTest {
 
     @Test
     void aCheckThatSkipsMostOfItsCasesFailsTheRun() {
-        assertThat(failsWith(new Tally.Count(19, 20))).isTrue();
-        assertThat(failsWith(new Tally.Count(20, 20))).isFalse();
+        assertThat(failsWith(new Tally.Count(19, 20, 0))).isTrue();
+        assertThat(failsWith(new Tally.Count(20, 20, 0))).isFalse();
+        assertThat(failsWith(new Tally.Count(0, 0, 20))).isFalse();
     }
 
     private static boolean failsWith(Tally.Count count) {
