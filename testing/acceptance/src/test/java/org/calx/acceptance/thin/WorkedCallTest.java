@@ -71,6 +71,50 @@ class WorkedCallTest {
         assertRow("clearing.md", "The lab keeps", equity(lab).subtract(labsStart));
     }
 
+    @Test
+    void theWithdrawalAndTheLiquidationAreAsWritten(@TempDir Path temp) throws IOException {
+        Client buyer = buyerOfHundredLots(temp, 67_000);
+        assertThat(Files.readString(RULEBOOK.resolve("payments.md")))
+                .contains("deposits 67,000", "can withdraw " + amount(buyer, "available_funds"));
+
+        fix("1.90");
+        String before = amount(buyer, "equity") + " against " + amount(buyer, "maintenance_margin");
+        customer(3, 100_000).call("private/buy", "'instrument_name': '" + MONTH + "', 'amount': 50, 'price': 1.89");
+        advanceTo("2026-08-05T14:10:00Z");
+        venue.runFor(Duration.ofSeconds(21));
+        String after = amount(buyer, "equity") + " against " + amount(buyer, "maintenance_margin");
+        assertThat(Files.readString(RULEBOOK.resolve("clearing.md")))
+                .contains("deposits 67,000", "is now " + before, "leaves " + after);
+    }
+
+    /** {@code WorkedDefaultsTest} plays the auction itself, from the same debt. */
+    @Test
+    void theAuctionedAccountOwesWhatIsWritten(@TempDir Path temp) throws IOException {
+        Client dora = buyerOfHundredLots(temp, 68_800);
+        fix("1.50");
+        assertThat(Files.readString(RULEBOOK.resolveSibling("reference/clearing.md")))
+                .contains(
+                        "deposits 68,800",
+                        "At 1.50 her equity is " + amount(dora, "equity").replace(".00", "."));
+    }
+
+    private Client buyerOfHundredLots(Path temp, int cash) throws IOException {
+        venue = SimulatedVenue.create(
+                Seeds.get(), temp.resolve("v"), Instant.parse("2026-08-05T12:00:00Z"), "--with", "risk");
+        Client buyer = customer(1, cash);
+        Client seller = customer(2, 100_000);
+        fix("2.50");
+        String order = "'instrument_name': '" + MONTH + "', 'amount': 100, 'price': 2.50";
+        seller.call("private/sell", order);
+        buyer.call("private/buy", order);
+        return buyer;
+    }
+
+    private static String amount(Client customer, String field) {
+        return String.format(Locale.ROOT, "%,.2f", summary(customer).get(field).decimalValue())
+                .replace('-', '−');
+    }
+
     /** The table row with this label ends with these amounts. */
     private static void assertRow(String page, String label, BigDecimal... amounts) throws IOException {
         StringBuilder cells = new StringBuilder("|");
