@@ -99,7 +99,7 @@ class ServicePaymentsTest {
                 .map(each -> new Link(
                         Optional.of(each.event()),
                         PaymentPurpose.of("usage", "lease", each.move().reference()),
- List.of()))
+                        List.of()))
                 .toList();
     }
 

@@ -24,11 +24,11 @@ import org.calx.service.facts.AccountFacts.Moves;
 import org.calx.service.facts.AccountFacts.OfAccount;
 import org.calx.service.facts.FactClient;
 import org.calx.service.facts.MoneyFacts;
+import org.calx.service.facts.PaymentLegs;
 import org.calx.service.facts.PaymentLinks;
 import org.calx.service.facts.PaymentLinks.Link;
 import org.calx.service.method.ServiceApi;
 import org.calx.service.store.Transaction;
-import org.calx.service.facts.PaymentLegs;
 
 /** Both ends of the questions that {@code home} and {@code records} put to other services. Gateways do not offer them. */
 public final class AccountQuestions {
@@ -185,7 +185,9 @@ public final class AccountQuestions {
                 paymentId
                         .flatMap(id -> PaymentLinks.purposeOf(sql, id))
                         .orElseGet(() -> service.purpose(sql, movement.accountId(), movement.move())),
-                paymentId.map(id -> new PaymentLegs(sql).of(id, movement.move())).orElse(List.of()));
+                paymentId
+                        .map(id -> new PaymentLegs(sql).of(id, movement.move()))
+                        .orElse(List.of()));
     }
 
     private static PaymentPurpose purpose(Service service, Transaction sql, Moves of, int index) {

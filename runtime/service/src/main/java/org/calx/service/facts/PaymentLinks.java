@@ -3,13 +3,13 @@ package org.calx.service.facts;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.JournalKind;
 import org.calx.service.account.PaymentPurpose;
 import org.calx.service.method.Field;
 import org.calx.service.store.Transaction;
-import java.util.List;
 
 /**
  * Links each payment of a service to its purpose, and to the two events in which the exchange moved its cash.
@@ -46,7 +46,10 @@ public final class PaymentLinks {
             @Field("The number of its entry.") long entryId,
             @Field("The type of that entry.") String type,
             @Field("What the amount is.") String purpose,
-            @Field("The pocket of held cash that it leaves or enters.") String pocket,
+
+            @Field("The pocket of held cash that it leaves or enters.")
+            String pocket,
+
             @Field("The amount.") long micros) {}
 
     /** Stores the purpose of a payment in the transaction that orders it. */

@@ -1,14 +1,14 @@
 package org.calx.app.records;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.view.internal.HeldCash;
 import org.calx.view.internal.HeldMoney;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Function;
 import org.calx.view.internal.HeldMoney.Leg;
 import org.calx.view.internal.HeldMoney.Purpose;
 import org.calx.view.records.StatementLine;
@@ -86,7 +86,10 @@ record HeldWords(HeldMoney money, boolean isChinese) {
                 String word = naming.apply(leg);
                 // Chinese has another word for a deposit of cash.
                 String name = isChinese && "deposit".equals(word) ? "押金" : words(word);
-                parts.add(purpose.legs().size() == 1 ? name : name + " " + Words.cents(StatementLine.cents(leg.micros())));
+                parts.add(
+                        purpose.legs().size() == 1
+                                ? name
+                                : name + " " + Words.cents(StatementLine.cents(leg.micros())));
             }
             return withDeal(String.join(" + ", parts), purpose);
         });

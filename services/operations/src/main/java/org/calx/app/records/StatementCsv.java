@@ -185,7 +185,9 @@ public final class StatementCsv {
         text.append(',').append(line.amountMicros()).append(',').append(line.balanceMicros());
         number(cause.tradeId() != 0, cause.tradeId());
         number(cause.trade() != null, cause.orderId());
-        emit(text.toString(), words.describe(line.journalId(), LegWords::forPayee).orElse(""));
+        emit(
+                text.toString(),
+                words.describe(line.journalId(), LegWords::forPayee).orElse(""));
     }
 
     private void number(boolean isPresent, long value) {

@@ -82,7 +82,8 @@ public final class PaymentNames {
                 for (int index = 0; index < links.size(); index++) {
                     PaymentPurpose known = links.get(index).purpose();
                     List<HeldMoney.Leg> legs = links.get(index).legs().stream()
-                            .map(leg -> new HeldMoney.Leg(leg.entryId(), leg.type(), leg.purpose(), leg.pocket(), leg.micros()))
+                            .map(leg -> new HeldMoney.Leg(
+                                    leg.entryId(), leg.type(), leg.purpose(), leg.pocket(), leg.micros()))
                             .toList();
                     long journalId = moves.get(index).line().journalId();
                     known.purpose()
@@ -91,7 +92,8 @@ public final class PaymentNames {
                                     new Purpose(
                                             word,
                                             known.subject().orElse(""),
-                                            known.subjectId().orElse(0L), legs)));
+                                            known.subjectId().orElse(0L),
+                                            legs)));
                 }
                 return;
             }

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
+import org.calx.model.Segregation;
 import org.calx.model.WithdrawalStatus;
 import org.calx.records.home.Summary.TotalDay;
 import org.calx.records.home.Summary.Wealth;
@@ -18,8 +20,6 @@ import org.calx.view.CollateralView;
 import org.calx.view.VenueMirror;
 import org.calx.view.WithdrawalView;
 import org.calx.view.margin.Withdrawable;
-import org.calx.model.AccountStatus;
-import org.calx.model.Segregation;
 
 /** An account's money in one currency, all from one view of the ledger, so that its parts add up whatever other services do. */
 record Balances(VenueMirror venue, AccountView account, Currency currency) {
@@ -71,7 +71,8 @@ record Balances(VenueMirror venue, AccountView account, Currency currency) {
 
     /** What the exchange would accept as a withdrawal now. Its rules are those of {@code Outflows} in the core. */
     long withdrawableMicros() {
-        ExchangeEvent.AccountAssigned assigned = venue.obligations().assignments().get(account.accountId);
+        ExchangeEvent.AccountAssigned assigned =
+                venue.obligations().assignments().get(account.accountId);
         AccountView owner = assigned != null && assigned.segregation() == Segregation.HOUSE
                 ? venue.accounts().get(assigned.memberAccountId())
                 : account;

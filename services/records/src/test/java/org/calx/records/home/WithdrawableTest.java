@@ -65,7 +65,8 @@ class WithdrawableTest {
 
         assertThat(shownMicros).isEqualTo(standing == Standing.ACTIVE ? 1_000 * Currency.MICROS : 0);
         ExchangeClient gateway = venue.exchange.client(GATEWAY, 1);
-        var tooMuch = gateway.requestWithdrawal(CUSTOMER, Currency.USD, shownMicros + Currency.USD.minorUnitMicros(), "bank");
+        var tooMuch =
+                gateway.requestWithdrawal(CUSTOMER, Currency.USD, shownMicros + Currency.USD.minorUnitMicros(), "bank");
         gateway.poll();
         assertThat(tooMuch.getNow(null).reason()).isNotEqualTo(RejectReason.NONE);
         if (shownMicros > 0) {
@@ -77,12 +78,16 @@ class WithdrawableTest {
 
     private long shownMicros(Path folder) throws IOException {
         Path config = Files.writeString(folder.resolve("home.conf"), "");
-        try (HostedService home = new HostedService(venue.exchange, new HomeProvider(() -> NOW, Map.of()), SENDER, config)) {
+        try (HostedService home =
+                new HostedService(venue.exchange, new HomeProvider(() -> NOW, Map.of()), SENDER, config)) {
             home.restart();
             for (int cycle = 0; cycle < CYCLES; cycle++) {
                 home.cycle(Duration.ofSeconds(1));
             }
-            return home.call("private/home.get_money", Caller.account(CUSTOMER, "key"), ApiJson.MAPPER.createObjectNode())
+            return home.call(
+                            "private/home.get_money",
+                            Caller.account(CUSTOMER, "key"),
+                            ApiJson.MAPPER.createObjectNode())
                     .at("/balances/0/withdrawable")
                     .decimalValue()
                     .movePointRight(6)

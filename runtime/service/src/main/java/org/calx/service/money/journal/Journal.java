@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.facts.PaymentLegs;
 import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
 import org.calx.service.money.Payments;
@@ -12,7 +13,6 @@ import org.calx.service.money.Payments.Order;
 import org.calx.service.recovery.EntryNote;
 import org.calx.service.store.Transaction;
 import org.calx.support.Money;
-import org.calx.service.facts.PaymentLegs;
 
 /**
  * Moves a service's money. Held cash is paid only by {@link #post posting} an entry, and entry and payments commit together.

@@ -1,21 +1,21 @@
 package org.calx.records.internal.books;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.calx.app.CsvTable;
 import org.calx.app.CsvText;
 import org.calx.records.internal.books.BookShapes.BookBalance;
 import org.calx.records.internal.books.BookShapes.BookLine;
 import org.calx.records.internal.books.BookShapes.MonthBooks;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
-import java.util.LinkedHashMap;
-import java.util.stream.Collectors;
 
 /**
  * A month's journal for another accounting system.
