@@ -125,7 +125,8 @@ final class Taxes {
         long keptBps = isPrincipal() && !isIncluded ? rates.saleBps - rates.purchaseBps : 0;
         sales++;
         billedMicros += sale.isBilled() ? micros * rates.saleBps / grossBps : 0;
-        long keptMicros = (micros - commissionMicros) * keptBps / grossBps;
+        // A seller's due tax is carried from sale to sale, so fractions that were dropped here would add up in one leg.
+        long keptMicros = Vat.nearest((micros - commissionMicros) * keptBps, grossBps);
         dueMicros.put(sale.payeeId(), dueMicros(sale.payeeId()) + keptMicros);
         if (keptBps < 0) {
             unfundedMicros.put(sale.payeeId(), Math.max(0, unfundedMicros(sale.payeeId()) - keptMicros));

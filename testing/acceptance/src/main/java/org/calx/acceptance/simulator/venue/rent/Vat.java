@@ -54,8 +54,11 @@ public final class Vat {
 
     /** Returns the amount that has the same net value at another rate. */
     static long convertMicros(long micros, long fromBps, long toBps) {
-        long divisor = ShownTerms.WHOLE_BPS + fromBps;
-        long scaled = Math.multiplyExact(Math.abs(micros), ShownTerms.WHOLE_BPS + toBps);
-        return Long.signum(micros) * ((scaled + divisor / 2) / divisor);
+        return nearest(Math.multiplyExact(micros, ShownTerms.WHOLE_BPS + toBps), ShownTerms.WHOLE_BPS + fromBps);
+    }
+
+    /** Divides, and rounds half away from zero. */
+    static long nearest(long dividend, long divisor) {
+        return Long.signum(dividend) * ((Math.abs(dividend) + divisor / 2) / divisor);
     }
 }
