@@ -24,6 +24,7 @@ import org.calx.service.facts.AccountFacts.Moves;
 import org.calx.service.facts.AccountFacts.OfAccount;
 import org.calx.service.facts.FactClient;
 import org.calx.service.facts.MoneyFacts;
+import org.calx.service.facts.PaymentLegs;
 import org.calx.service.facts.PaymentLinks;
 import org.calx.service.facts.PaymentLinks.Link;
 import org.calx.service.method.ServiceApi;
@@ -183,7 +184,10 @@ public final class AccountQuestions {
                 paymentId.filter(id -> id > 0),
                 paymentId
                         .flatMap(id -> PaymentLinks.purposeOf(sql, id))
-                        .orElseGet(() -> service.purpose(sql, movement.accountId(), movement.move())));
+                        .orElseGet(() -> service.purpose(sql, movement.accountId(), movement.move())),
+                paymentId
+                        .map(id -> new PaymentLegs(sql).of(id, movement.move()))
+                        .orElse(List.of()));
     }
 
     private static PaymentPurpose purpose(Service service, Transaction sql, Moves of, int index) {

@@ -3,6 +3,7 @@ package org.calx.service.facts;
 import java.math.BigDecimal;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.JournalKind;
@@ -35,7 +36,21 @@ public final class PaymentLinks {
             @Field("The payment's number in its service; absent for one of an earlier release.")
             Optional<Long> paymentId,
 
-            @Field("What it is for.") PaymentPurpose purpose) {}
+            @Field("What it is for.") PaymentPurpose purpose,
+
+            @Field("Its legs in the journal; none for a payment of an earlier release.")
+            List<LinkedLeg> legs) {}
+
+    /** A stored leg that a movement has carried out. */
+    public record LinkedLeg(
+            @Field("The number of its entry.") long entryId,
+            @Field("The type of that entry.") String type,
+            @Field("What the amount is.") String purpose,
+
+            @Field("The pocket of held cash that it leaves or enters.")
+            String pocket,
+
+            @Field("The amount.") long micros) {}
 
     /** Stores the purpose of a payment in the transaction that orders it. */
     public static void add(Transaction sql, long paymentId, PaymentPurpose purpose) {

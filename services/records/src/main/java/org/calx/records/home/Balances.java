@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
+import org.calx.model.Segregation;
 import org.calx.model.WithdrawalStatus;
 import org.calx.records.home.Summary.TotalDay;
 import org.calx.records.home.Summary.Wealth;
@@ -65,6 +67,41 @@ record Balances(VenueMirror venue, AccountView account, Currency currency) {
 
     private long marginMicros() {
         return Withdrawable.requiredMicros(account, currency);
+    }
+
+    /** What the exchange would accept as a withdrawal now. Its rules are those of {@code Outflows} in the core. */
+    long withdrawableMicros() {
+        ExchangeEvent.AccountAssigned assigned =
+                venue.obligations().assignments().get(account.accountId);
+        AccountView owner = assigned != null && assigned.segregation() == Segregation.HOUSE
+                ? venue.accounts().get(assigned.memberAccountId())
+                : account;
+        if (account.status() != AccountStatus.ACTIVE
+                || owner.status() != AccountStatus.ACTIVE
+                || account.killSwitch().isPulled()
+                || venue.isInDefault(account)) {
+            return 0;
+        }
+        long micros = Withdrawable.micros(account, currency);
+        for (Currency each : Currency.values()) {
+            long spareMicros = Withdrawable.micros(owner, each) - guaranteedMicros(owner, each);
+            if (spareMicros < 0) {
+                return 0;
+            }
+            if (each == currency && owner == account) {
+                micros = spareMicros;
+            }
+        }
+        return currency.floorToMinorUnit(micros);
+    }
+
+    /** The debts of a clearing member's accounts, which its own cash must cover. */
+    private long guaranteedMicros(AccountView member, Currency owed) {
+        return venue.obligations().assignments().values().stream()
+                .filter(assigned -> assigned.memberAccountId() == member.accountId)
+                .map(assigned -> venue.accounts().get(assigned.accountId()))
+                .mapToLong(debtor -> Math.max(0, -debtor.coverMicros(owed)))
+                .sum();
     }
 
     /** The parts that add up to {@link #totalMicros}. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.calx.service.account.PaymentPurpose;
+import org.calx.service.facts.PaymentLegs;
 import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
 import org.calx.service.money.Payments;
@@ -61,12 +62,18 @@ public record Journal(Payments payments, Transaction sql, LongSupplier clockS) {
         if (entry.legs().isEmpty() && entry.period().quantity() == 0) {
             return;
         }
-        new JournalStore(sql).append(entry, clockS.getAsLong());
+        long entryId = new JournalStore(sql).append(entry, clockS.getAsLong()).id();
+        if (entry.legs().stream().anyMatch(leg -> leg.kind() == Leg.Kind.HOLD)) {
+            new PaymentLegs(sql).linkLastHold(entryId);
+        }
         List<Order> orders = entry.legs().stream()
                 .filter(leg -> leg.kind() == Leg.Kind.PAYMENT)
                 .map(leg -> order(Step.PAY, leg, labels.apply(leg)))
                 .toList();
         payments.in(entry.currency()).start(sql, note(entry.deal(), entry.type(), entry.period()), orders);
+        if (!orders.isEmpty()) {
+            new PaymentLegs(sql).linkLastPayments(entryId, orders.size());
+        }
     }
 
     /**
