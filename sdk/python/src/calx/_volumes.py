@@ -4,6 +4,7 @@ import argparse
 import json
 import os
 import re
+import secrets
 import stat
 import sys
 import tarfile
@@ -41,6 +42,9 @@ def add_command(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     volumes("--keep", type=int, metavar="COUNT", help="keep this many versions, and delete older ones")
     volumes("--share", action="store_true", help="let your colleagues change and delete it")
     volumes("--private", action="store_true", help="stop sharing it")
+    volumes("--shared", action="store_true", help="let jobs and uploads write it side by side; creates a new volume")
+    volumes("--exclusive", action="store_true", help="let one job write it at a time")
+    volumes("--remove", metavar="PATH", help="the file or folder in the volume")
 
 
 def _source(text: str) -> Path:
@@ -52,36 +56,54 @@ def _source(text: str) -> Path:
 
 def call(client: Client, options: argparse.Namespace) -> None:
     """Runs the command."""
-    is_settings = options.history or options.keep is not None or options.share or options.private
-    actions = sum(map(bool, (options.put, options.get, is_settings)))
+    switches = ((options.share, options.private), (options.shared, options.exclusive))
+    is_settings = options.history or options.keep is not None or any(map(any, switches))
+    is_removal = options.remove is not None
+    actions = sum(map(bool, (options.put, options.get, is_removal, is_settings)))
     if options.name is None and (actions or options.at is not None or options.path):
         raise InvalidInputError("name a volume")
-    if actions > 1 or (options.share and options.private) or (options.name and options.delete):
+    if actions > 1 or any(map(all, switches)) or (options.name and options.delete):
         raise InvalidInputError("these options exclude each other")
     if options.name is None:
         if options.delete:
             client.send(grid.delete_volume(name=options.delete))
         show({"volumes": client.send(grid.get_volumes())}, options.prints_json)
         return
-    result, text = (_put if options.put else _settings if is_settings else _read)(client, options)
+    action = _put if options.put else _remove if is_removal else _settings if is_settings else _read
+    result, text = action(client, options)
     print(json.dumps(result, indent=2) if options.json else text.encode(errors="replace").decode())
 
 
 def _settings(client: Client, options: argparse.Namespace) -> tuple[object, str]:
     changes: dict[str, Any] = {} if options.keep is None else {"keep": options.keep}
     changes |= {"shared": options.share} if options.share or options.private else {}
+    changes |= {"concurrent": options.shared} if options.shared or options.exclusive else {}
     name = options.name
     volume = client.send(grid.set_volume(name=name, **changes) if changes else grid.get_volume(name=name))
     rows = [
         [str(cell or "") for cell in (v["version"], v["bytes"], v["saved_s"] and minute(v["saved_s"]), v["job_id"])]
         for v in volume["versions"]
     ]
-    head = f"Versions to keep: {volume['keep']}\nShared: {'yes' if volume['is_shared'] else 'no'}\n"
-    return volume, head + table("VERSION,BYTES,SAVED,JOB", rows)
+    lines = [
+        f"Versions to keep: {volume['keep']}",
+        f"Shared with colleagues: {'yes' if volume['is_shared'] else 'no'}",
+        f"Writers: {'side by side' if volume['is_concurrent'] else 'one at a time'}",
+        table("VERSION,BYTES,SAVED,JOB", rows),
+    ]
+    return volume, "\n".join(lines + [_describe(name, clash) for clash in volume["clashes"]])
 
 
-def _open(client: Client, options: argparse.Namespace, use: str) -> tuple[int, Store, dict[str, Entry]]:
-    request: dict[str, Any] = {"name": options.name, "use": use, "version": options.at}
+def _describe(name: str, clash: grid.VolumeClash) -> str:
+    winner = f"job {clash['job_id']}" if clash["job_id"] else "an upload"
+    more = f" and {clash['files'] - 1} more" if clash["files"] > 1 else ""
+    return (
+        f"Clash: {winner} replaced another writer's {clash['path']}{more}; until {minute(clash['until_s'])},"
+        f" calx volume get {name} FOLDER --at {clash['lost_version']} fetches that save"
+    )
+
+
+def _open(client: Client, options: argparse.Namespace, use: str, upload_id: str | None = None) -> tuple[int, Store, dict[str, Entry]]:
+    request: dict[str, Any] = {"name": options.name, "use": use, "version": options.at, "upload_id": upload_id}
     opened = client.send(grid.open_volume(**request))
     if "archive" in opened and use != "put":
         request["version"] = opened["version"]
@@ -91,7 +113,7 @@ def _open(client: Client, options: argparse.Namespace, use: str) -> tuple[int, S
 
 
 def _report(name: str, version: int, files: int, store: Store, verb: str) -> tuple[object, str]:
-    text = f"{name}, version {version}: {store.moved_bytes} bytes {verb} for {files} file{'' if files == 1 else 's'}"
+    text = f"{name}, version {version}: {store.moved_bytes} bytes {verb} {files} file{'' if files == 1 else 's'}"
     return {"name": name, "version": version, "files": files, "moved_bytes": store.moved_bytes}, text
 
 
@@ -111,7 +133,7 @@ def _read(client: Client, options: argparse.Namespace) -> tuple[object, str]:
         raise NotFoundError(f"the volume {options.name} has no {top}")
     if options.get:
         download(Reader(store.get), entries, top, options.get)
-        return _report(options.name, version, sum(each.kind == FILE for each in entries.values()), store, "downloaded")
+        return _report(options.name, version, sum(each.kind == FILE for each in entries.values()), store, "downloaded for")
     files = [(path, _size(entry), entry.modified_s) for path, entry in entries.items() if entry.kind != FOLDER]
     listed = [{"path": path, "bytes": size, "modified_s": time_s} for path, size, time_s in files]
     rows = [[str(size), minute(time_s), path] for path, size, time_s in files]
@@ -119,24 +141,54 @@ def _read(client: Client, options: argparse.Namespace) -> tuple[object, str]:
 
 
 def _put(client: Client, options: argparse.Namespace) -> tuple[object, str]:
-    name = options.name
     if not options.put.is_file() and not options.put.is_dir():
         raise NotFoundError(f"there is no file or folder {options.put}")
     normalize(options.path)
-    version, store, base = _open(client, options, "put")
-    store.moved_bytes = 0
-    upload = Upload(store.put, base, options.mirror)
-    try:
+
+    def upload_files(store: Store, base: dict[str, Entry]) -> tuple[str, int]:
+        upload = Upload(store.put, base, options.mirror)
         archive = upload.send(options.put, options.path)
+        if links := upload.outside_links:
+            note = f"links that lead out of the volume lack their targets: {len(links)}, such as {links[0]!r}"
+            print(note, file=sys.stderr)
+        return archive, upload.files
+
+    return _change(client, options, "uploaded for", upload_files)
+
+
+def _remove(client: Client, options: argparse.Namespace) -> tuple[object, str]:
+    if not (top := normalize(options.remove)):
+        raise InvalidInputError("name a file or folder; calx volume delete deletes a whole volume")
+    # Opening it for an upload would create a volume whose name is mistyped.
+    client.send(grid.get_volume(name=options.name))
+
+    def upload_rest(store: Store, base: dict[str, Entry]) -> tuple[str, int]:
+        kept = {path: entry for path, entry in base.items() if not _is_within(path, top)}
+        if len(kept) == len(base):
+            raise NotFoundError(f"the volume {options.name} has no {top}")
+        return Writer(store.put, base).finish(kept), sum(base[path].kind == FILE for path in base.keys() - kept.keys())
+
+    return _change(client, options, "uploaded to delete", upload_rest)
+
+
+def _change(
+    client: Client, options: argparse.Namespace, verb: str, upload: Callable[[Store, dict[str, Entry]], tuple[str, int]]
+) -> tuple[object, str]:
+    """Saves the next version. `upload` returns its archive, and how many files it has handled."""
+    name, upload_id = options.name, secrets.token_hex(16)
+    version, store, base = _open(client, options, "put", upload_id)
+    store.moved_bytes = 0
+    try:
+        archive, files = upload(store, base)
     except RejectedPieceError as error:
         # Half an upload would keep the quota full.
-        client.send(grid.save_volume(name=name, base_version=version))
+        client.send(grid.save_volume(name=name, base_version=version, upload_id=upload_id))
         raise CalxError(f"the volume {name} is unchanged: {error}") from error
-    saved = client.send(grid.save_volume(name=name, base_version=version, archive=archive))
-    if links := upload.outside_links:
-        note = f"links that lead out of the volume lack their targets: {len(links)}, such as {links[0]!r}"
-        print(note, file=sys.stderr)
-    return _report(name, saved["versions"][-1]["version"], upload.files, store, "uploaded")
+    saved = client.send(grid.save_volume(name=name, base_version=version, archive=archive, upload_id=upload_id))
+    for clash in saved["clashes"]:
+        if not clash["job_id"] and clash["lost_version"] > version:
+            print(_describe(name, clash), file=sys.stderr)
+    return _report(name, saved["versions"][-1]["version"], files, store, verb)
 
 
 class Upload:

@@ -45,16 +45,25 @@ final class VolumesCommand extends GridCall {
     @Option(names = "--private", description = "Stop sharing it.")
     private boolean isPrivate;
 
+    @Option(names = "--shared", description = "Let jobs and uploads write it side by side. This creates a new volume.")
+    private boolean isConcurrent;
+
+    @Option(names = "--exclusive", description = "Let one job write it at a time.")
+    private boolean isExclusive;
+
+    @Option(names = "--remove", paramLabel = "PATH", description = "The file or folder in the volume.")
+    private String removed;
+
     @Override
     void run() {
-        boolean isSettings = showsHistory || keep != null || share || isPrivate;
-        long actions = Stream.of(source != null, folder != null, isSettings)
+        boolean isSettings = showsHistory || keep != null || share || isPrivate || isConcurrent || isExclusive;
+        long actions = Stream.of(source != null, folder != null, removed != null, isSettings)
                 .filter(is -> is)
                 .count();
         if (name == null && (actions > 0 || version != null || !path.isEmpty())) {
             throw new UserError(ExitCode.USAGE, "name a volume");
         }
-        if (actions > 1 || share && isPrivate || name != null && deleted != null) {
+        if (actions > 1 || share && isPrivate || isConcurrent && isExclusive || name != null && deleted != null) {
             throw new UserError(ExitCode.USAGE, "these options exclude each other");
         }
         if (name == null) {
@@ -63,10 +72,16 @@ final class VolumesCommand extends GridCall {
             volume(name).put(source, path, isMirror);
         } else if (folder != null) {
             volume(name).get(path, Optional.ofNullable(version), folder);
+        } else if (removed != null) {
+            volume(name).remove(removed);
         } else if (isSettings) {
-            volume(name).show(Optional.ofNullable(keep), Optional.of(share).filter(_ -> share || isPrivate));
+            volume(name).show(Optional.ofNullable(keep), choice(share, isPrivate), choice(isConcurrent, isExclusive));
         } else {
             volume(name).list(path, Optional.ofNullable(version));
         }
+    }
+
+    private static Optional<Boolean> choice(boolean isOn, boolean isOff) {
+        return isOn || isOff ? Optional.of(isOn) : Optional.empty();
     }
 }

@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.calx.annotation.Internal;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -19,6 +21,7 @@ import org.calx.grid.api.internal.Versioning.OpenVolume;
 import org.calx.grid.api.internal.Versioning.OpenedVolume;
 import org.calx.grid.api.internal.Versioning.SaveVolume;
 import org.calx.grid.api.internal.Versioning.SetVolume;
+import org.calx.grid.api.internal.Versioning.VolumeClash;
 import org.calx.grid.api.internal.Versioning.VolumeDetails;
 import org.calx.grid.api.internal.Versioning.VolumeUse;
 import org.calx.grid.client.Archives;
@@ -30,6 +33,7 @@ import org.calx.grid.client.internal.versions.FileEntry;
 import org.calx.grid.client.internal.versions.FormatException;
 import org.calx.grid.client.internal.versions.PieceReader;
 import org.calx.grid.client.internal.versions.Version;
+import org.calx.grid.client.internal.versions.VersionWriter;
 import org.calx.grid.state.Texts;
 
 /** The commands that fill, list and fetch one volume. */
@@ -43,6 +47,15 @@ public final class VolumeCommands {
     private final Terminal terminal;
     private final String name;
     private final AtomicLong movedBytes = new AtomicLong();
+
+    private Optional<String> uploadId = Optional.empty();
+
+    /** Uploads what it makes of a version. */
+    private interface Change {
+        Changed upload(Archives archives, Version base) throws IOException;
+    }
+
+    private record Changed(String archive, long files) {}
 
     private record Transfer(String name, long version, long files, long movedBytes) {}
 
@@ -58,11 +71,15 @@ public final class VolumeCommands {
     }
 
     /** Prints the versions, after changing the settings that are given. */
-    public void show(Optional<Integer> keep, Optional<Boolean> shared) {
-        VolumeDetails volume = keep.isEmpty() && shared.isEmpty()
+    public void show(Optional<Integer> keep, Optional<Boolean> shared, Optional<Boolean> concurrent) {
+        VolumeDetails volume = keep.isEmpty() && shared.isEmpty() && concurrent.isEmpty()
                 ? client.call("get_volume", new VolumeName(name), VolumeDetails.class)
-                : client.call("set_volume", new SetVolume(name, keep, shared), VolumeDetails.class);
-        String head = "Versions to keep: " + volume.keep() + "\nShared: " + (volume.isShared() ? "yes" : "no") + "\n";
+                : client.call("set_volume", new SetVolume(name, keep, shared, concurrent), VolumeDetails.class);
+        String head = "Versions to keep: %d\nShared with colleagues: %s\nWriters: %s\n"
+                .formatted(
+                        volume.keep(),
+                        volume.isShared() ? "yes" : "no",
+                        volume.isConcurrent() ? "side by side" : "one at a time");
         terminal.result(
                 volume,
                 () -> head
@@ -73,7 +90,21 @@ public final class VolumeCommands {
                                         each.version(),
                                         each.bytes(),
                                         each.savedS() == 0 ? "" : Instant.ofEpochSecond(each.savedS()),
-                                        each.jobId() == 0 ? "" : each.jobId())));
+                                        each.jobId() == 0 ? "" : each.jobId()))
+                        + volume.clashes().stream()
+                                .map(clash -> "\n" + describe(clash))
+                                .collect(Collectors.joining()));
+    }
+
+    private String describe(VolumeClash clash) {
+        return "Clash: %s replaced another writer's %s%s; until %s, calx volume get %s FOLDER --at %d fetches that save"
+                .formatted(
+                        clash.jobId() == 0 ? "an upload" : "job " + clash.jobId(),
+                        clash.path(),
+                        clash.files() == 1 ? "" : " and " + (clash.files() - 1) + " more",
+                        Instant.ofEpochSecond(clash.untilS()),
+                        name,
+                        clash.lostVersion());
     }
 
     /** Prints the files and links at a path of a version, or below it. */
@@ -103,7 +134,7 @@ public final class VolumeCommands {
             PieceReader reader = reader(VolumeUse.GET, opened);
             Version selected = select(read(opened, reader), stored(path));
             new VolumeDownload(reader, folder, terminal.err()).write(selected, stored(path));
-            report(opened.version(), selected.filesByPiece().size(), "downloaded");
+            report(opened.version(), selected.filesByPiece().size(), "downloaded for");
         } catch (IOException | FormatException | InvalidPathException e) {
             throw failure("download", e);
         }
@@ -122,13 +153,9 @@ public final class VolumeCommands {
             throw new UserError(ExitCode.NOT_FOUND, "there is no file or folder " + source);
         }
         String top = stored(path);
-        OpenedVolume opened = open(VolumeUse.PUT, Optional.empty());
-        try {
-            Version base = read(opened, reader(VolumeUse.LIST, opened));
-            movedBytes.set(0);
-            Archives archives = archives(VolumeUse.PUT, Optional.empty());
+        change("uploaded for", (archives, base) -> {
             VolumeUpload upload = new VolumeUpload(archives, base, isMirror);
-            VolumeDetails saved = save(opened, Optional.of(upload.send(source, top, path.endsWith("/"))));
+            String archive = upload.send(source, top, path.endsWith("/"));
             List<String> links = upload.outsideLinks();
             if (!links.isEmpty()) {
                 terminal.err()
@@ -136,7 +163,40 @@ public final class VolumeCommands {
                                 "links that lead out of the volume lack their targets: %d, such as %s%n",
                                 links.size(), Texts.line(links.getFirst()));
             }
-            report(saved.versions().getLast().version(), upload.files(), "uploaded");
+            return new Changed(archive, upload.files());
+        });
+    }
+
+    /** Saves the next version without a file, or without a folder and its contents. */
+    public void remove(String path) {
+        String top = stored(path);
+        if (top.isEmpty()) {
+            throw new UserError(ExitCode.USAGE, "name a file or folder; calx volume delete deletes a whole volume");
+        }
+        // Opening it for an upload would create a volume whose name is mistyped.
+        client.call("get_volume", new VolumeName(name), VolumeDetails.class);
+        change("uploaded to delete", (archives, base) -> {
+            long files = select(base, top).filesByPiece().size();
+            List<FileEntry> kept = base.entries().values().stream()
+                    .filter(entry -> !entry.isWithin(top))
+                    .toList();
+            return new Changed(new VersionWriter(archives, base).finish(kept), files);
+        });
+    }
+
+    private void change(String verb, Change change) {
+        uploadId = Optional.of(UUID.randomUUID().toString());
+        OpenedVolume opened = open(VolumeUse.PUT, Optional.empty());
+        try {
+            Version base = read(opened, reader(VolumeUse.LIST, opened));
+            movedBytes.set(0);
+            Changed changed = change.upload(archives(VolumeUse.PUT, Optional.empty()), base);
+            VolumeDetails saved = save(opened, Optional.of(changed.archive));
+            long version = saved.versions().getLast().version();
+            saved.clashes().stream()
+                    .filter(clash -> clash.jobId() == 0 && clash.lostVersion() > opened.version())
+                    .forEach(clash -> terminal.err().println(describe(clash)));
+            report(version, changed.files, verb);
         } catch (IOException | FormatException e) {
             throw failure("upload to", e);
         } catch (RpcException e) {
@@ -150,16 +210,16 @@ public final class VolumeCommands {
     }
 
     private OpenedVolume open(VolumeUse use, Optional<Long> version) {
-        return client.call("open_volume", new OpenVolume(name, use, version), OpenedVolume.class);
+        return client.call("open_volume", new OpenVolume(name, use, version, uploadId), OpenedVolume.class);
     }
 
     private VolumeDetails save(OpenedVolume opened, Optional<String> archive) {
-        return client.persist("save_volume", new SaveVolume(name, opened.version(), archive), VolumeDetails.class);
+        return client.persist("save_volume", new SaveVolume(name, opened.version(), archive, uploadId), VolumeDetails.class);
     }
 
     private Archives archives(VolumeUse use, Optional<Long> version) {
         // After a restart, the gateway answers before it knows the service's methods.
-        OpenVolume request = new OpenVolume(name, use, version);
+        OpenVolume request = new OpenVolume(name, use, version, uploadId);
         DataLink.Session session = data.with(
                 () -> client.persist("open_volume", request, OpenedVolume.class).ticket());
         return new Archives(session, pause, this::onMoved);
@@ -204,7 +264,7 @@ public final class VolumeCommands {
 
     private void report(long version, long files, String verb) {
         terminal.result(
-                new Transfer(name, version, files, movedBytes.get()), () -> "%s, version %d: %d bytes %s for %d %s"
+                new Transfer(name, version, files, movedBytes.get()), () -> "%s, version %d: %d bytes %s %d %s"
                         .formatted(name, version, movedBytes.get(), verb, files, files == 1 ? "file" : "files"));
     }
 

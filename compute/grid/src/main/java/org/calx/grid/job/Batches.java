@@ -2,6 +2,7 @@ package org.calx.grid.job;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -73,6 +74,7 @@ public record Batches(TaskRunner runner) {
         Optional<String> busy = busyVolume(accountId, request);
         List<String> notes = new ArrayList<>(request.notes());
         busy.ifPresent(reason -> notes.add("it waits, at no cost: " + reason));
+        turnsNote(accountId, request).ifPresent(notes::add);
         notes.addAll(readerNotes(accountId, first));
         boolean isQueued = batch.mayWait() || busy.isPresent() || request.isAlwaysQueued();
         if (request.wish().leaseId() != 0) {
@@ -124,6 +126,17 @@ public record Batches(TaskRunner runner) {
                 budget(batch, maxTotal).filter(_ -> isQueued),
                 isQueued,
                 notes);
+    }
+
+    /** Warns if jobs of an array would wait for each other at a volume. */
+    private Optional<String> turnsNote(int accountId, JobRequest request) {
+        Volumes volumes = new Volumes(grid(), runner.files());
+        Set<String> written = new HashSet<>();
+        return request.members().stream()
+                .flatMap(DeadlineSection::writtenVolumes)
+                .filter(name -> !written.add(name) && !volumes.isConcurrent(accountId, name))
+                .findFirst()
+                .map(name -> "its jobs write the volume " + name + " one at a time; " + VolumeClaims.advice(name));
     }
 
     private List<String> readerNotes(int accountId, Member member) {
@@ -180,9 +193,13 @@ public record Batches(TaskRunner runner) {
     /** Checks the volumes of all jobs, and says why the first cannot have its own now. */
     Optional<String> busyVolume(int accountId, JobRequest request) {
         Volumes volumes = new Volumes(grid(), runner.files());
+        if (request.deadline().isPresent()) {
+            turnsNote(accountId, request).ifPresent(note -> {
+                throw ApiException.invalid("file", "has a deadline, but " + note);
+            });
+        }
         request.members().stream()
-                .flatMap(each -> each.spec().data().volumes().values().stream()
-                        .filter(name -> !each.mounts().readOnly().contains(name)))
+                .flatMap(DeadlineSection::writtenVolumes)
                 .distinct()
                 .forEach(name -> volumes.requireWritable(accountId, name));
         volumes.requireUsable(

@@ -62,16 +62,10 @@ record DeadlineSection(Map<String, Node> fields, Map<String, Node> resources) {
                 || wish.choices().getFirst().demand().hours().compareTo(BigDecimal.valueOf(MAX_HOURS)) > 0) {
             throw at(node, "a deadline is for at most " + MAX_JOBS + " jobs of at most " + MAX_HOURS + " hours");
         }
-        if (members.stream().flatMap(DeadlineSection::writtenVolumes).distinct().count()
-                < members.stream().flatMap(DeadlineSection::writtenVolumes).count()) {
-            throw at(
-                    node,
-                    "jobs that write one volume run in turn, so they cannot share a deadline; give each its own volume");
-        }
         read(wish, members.getFirst(), nowS);
     }
 
-    private static Stream<String> writtenVolumes(Member member) {
+    static Stream<String> writtenVolumes(Member member) {
         return member.spec().data().volumes().values().stream()
                 .distinct()
                 .filter(name -> !member.mounts().readOnly().contains(name));

@@ -70,12 +70,10 @@ public final class FileStore implements DataHandler {
     /** Each holds a step in memory. */
     private static final int MAX_TRANSFERS = 128;
 
-    /** What the smallest file takes of a disk. */
-    private static final long BLOCK_BYTES = 4_096;
-
     final FileShares shares;
     final KeptArchives archives;
     final TarViews tarViews;
+    final VolumeMerges merges;
     final OpenSpaces openSpaces = new OpenSpaces();
 
     private final OwnedStorage storage;
@@ -100,6 +98,7 @@ public final class FileStore implements DataHandler {
                 bucket.isPresent() ? new BucketStorage(bucket.get(), root) : new FolderStorage(root), shares::forget);
         archives = new KeptArchives(storage);
         tarViews = new TarViews(storage);
+        merges = new VolumeMerges(this, storage);
         transfers = new Slots(fairShares.levels(), Limit.TRANSFERS, MAX_TRANSFERS);
         this.tickets = tickets;
     }
@@ -149,6 +148,7 @@ public final class FileStore implements DataHandler {
             // After a loss, a version that was read last must not pass for the one that was saved last.
             if (isProbe || FOLDERS.equals(space.name())) {
                 storage.touch(space, name);
+                archives.onSkipped(space, name);
             }
             return isProbe ? Reply.of(HTTP_OK, "") : transfer(grant, space, name, null);
         } catch (NoSuchFileException e) {
@@ -192,7 +192,7 @@ public final class FileStore implements DataHandler {
     }
 
     /** Each step is claimed before it is written, so that unfinished uploads stay within the limits too. */
-    private Reply store(Space space, String name, InputStream body) throws IOException {
+    Reply store(Space space, String name, InputStream body) throws IOException {
         shares.load();
         boolean isStored = storage.bytes(space, name) >= 0 && !archives.isBad(space, name);
         MessageDigest digest = Digests.sha256();
@@ -208,7 +208,7 @@ public final class FileStore implements DataHandler {
                     return Reply.of(HTTP_ENTITY_TOO_LARGE, TOO_LARGE);
                 }
                 digest.update(step);
-                long moreBytes = Math.max(bytes, BLOCK_BYTES) - claimedBytes;
+                long moreBytes = Math.max(bytes, PieceStorage.BLOCK_BYTES) - claimedBytes;
                 if (!isStored && moreBytes > 0) {
                     Optional<String> obstacle = shares.claim(space.accountId(), space.name(), moreBytes);
                     if (obstacle.isPresent()) {
@@ -261,15 +261,10 @@ public final class FileStore implements DataHandler {
                     .put(
                             space.name(),
                             storage.list(space).stream()
-                                    .mapToLong(FileStore::countedBytes)
+                                    .mapToLong(Stored::countedBytes)
                                     .sum()));
         }
         return accounts;
-    }
-
-    /** A temporary file is counted by its upload. */
-    private static long countedBytes(Stored piece) {
-        return piece.name().startsWith(".") ? 0 : Math.max(piece.bytes(), BLOCK_BYTES);
     }
 
     /** Forgets what is known of the files, which the process that was active before may have changed. */
@@ -303,7 +298,7 @@ public final class FileStore implements DataHandler {
         }
         delete(
                 new Space(accountId, FOLDERS),
-                piece -> countedBytes(piece) > 0 && !kept.contains(piece.name()),
+                piece -> piece.countedBytes() > 0 && !kept.contains(piece.name()),
                 Storage.MAX_DELETED_PIECES);
     }
 
@@ -317,6 +312,14 @@ public final class FileStore implements DataHandler {
         if (!storage.hasLostSaves()) {
             tidy(() -> archives.namesIfWhole(new Space(accountId, spaceName), kept)
                     .ifPresent(names -> retain(accountId, spaceName, names)));
+        }
+    }
+
+    /** The same while others may be uploading. Outside the dropped archives, it deletes only long abandoned pieces. */
+    void dropArchives(int accountId, String spaceName, List<String> dropped, List<String> kept) {
+        Space space = new Space(accountId, spaceName);
+        if (!storage.hasLostSaves()) {
+            tidy(() -> archives.leftovers(space, dropped, kept).ifPresent(old -> delete(space, old, Long.MAX_VALUE)));
         }
     }
 
@@ -380,7 +383,7 @@ public final class FileStore implements DataHandler {
             for (Stored piece :
                     storage.list(space).stream().filter(isOld).limit(maxPieces).toList()) {
                 if (storage.delete(space, piece.name())) {
-                    shares.add(space.accountId(), space.name(), -countedBytes(piece));
+                    shares.add(space.accountId(), space.name(), -piece.countedBytes());
                 }
             }
             storage.dropIfEmpty(space);

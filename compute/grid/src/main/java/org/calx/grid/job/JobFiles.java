@@ -159,7 +159,7 @@ public record JobFiles(Grid grid, FileStore files) {
         });
     }
 
-    private void notifyBuyer(Job job, String state) {
+    void notifyBuyer(Job job, String state) {
         Notice notice = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState(state);
         grid.notifier.add(job.accountId, "job " + job.id + "." + job.attempt + " " + state, notice);
     }
@@ -249,6 +249,9 @@ public record JobFiles(Grid grid, FileStore files) {
     public JobStatus status(Job job, String keyId) {
         boolean isDelivering = job.state != JobState.RUNNING && job.isDelivering();
         boolean isDelayed = job.undeliveredAttempt == job.attempt && job.outputsAttempt != job.attempt;
+        String lastNote = job.isOpen()
+                ? checkpointNote(job)
+                : join(checkpointNote(job), new Volumes(grid, files).clashNote(job));
         return new JobStatus(
                 job.view(),
                 isDelivering,
@@ -260,8 +263,8 @@ public record JobFiles(Grid grid, FileStore files) {
                                 files.ticket(job.accountId, FileStore.outputsOf(job.id), false, keyId))),
                 Optional.ofNullable(job.outputsNote)
                         .filter(_ -> !isDelivering || isDelayed)
-                        .map(note -> isDelivering ? note : join(note, checkpointNote(job)))
-                        .or(() -> Optional.ofNullable(isDelivering ? null : checkpointNote(job))));
+                        .map(note -> isDelivering ? note : join(note, lastNote))
+                        .or(() -> Optional.ofNullable(isDelivering ? null : lastNote)));
     }
 
     private static String checkpointNote(Job job) {

@@ -1,5 +1,6 @@
 package org.calx.grid.job;
 
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,7 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.calx.api.internal.env.Environment;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.job.PieceStorage.Stored;
 import org.calx.grid.protocol.Pieces;
@@ -19,6 +22,9 @@ import org.calx.grid.protocol.Pieces.Piece;
  * has its size. The pieces' contents are verified when they arrive and when they are downloaded. Thread-safe.
  */
 final class KeptArchives {
+    /** How long the pieces of an unfinished upload to a volume stay. */
+    static final Duration UPLOAD_KEPT = Duration.ofDays(2);
+
     private static final int MAX_NAMED_SPACES = 10;
 
     /** The index of an archive of about 100 GiB. Full pieces are not read in the search for one. */
@@ -29,6 +35,9 @@ final class KeptArchives {
 
     private final PieceStorage storage;
     private final Map<Space, Reading> damaged = new ConcurrentHashMap<>();
+
+    /** The pieces on which volumes' unfinished uploads count. */
+    private final Map<Space, Set<String>> skipped = new ConcurrentHashMap<>();
 
     /** The indexes of older versions. Otherwise each save would hold up the service for one request to S3 a version. */
     private final Map<String, Reading> olderVersions = new HashMap<>();
@@ -79,9 +88,10 @@ final class KeptArchives {
      */
     Optional<Reading> newest(Space space, String known) {
         return storage.list(space).stream()
-                // Of two with the same time, the known one comes first.
+                // Of two with the same time, the known one comes first, and then a merge, whose index is longer than a writer's own.
                 .sorted(Comparator.comparingLong(Stored::usedMs)
                         .thenComparing(piece -> piece.name().equals(known))
+                        .thenComparingLong(Stored::bytes)
                         .reversed())
                 .takeWhile(piece -> !piece.name().equals(known))
                 .filter(piece -> piece.bytes() <= MAX_INDEX_BYTES)
@@ -118,6 +128,17 @@ final class KeptArchives {
         return Optional.of(names);
     }
 
+    /** Selects the pieces of dropped archives and of abandoned uploads that no kept archive has; empty if one of those is damaged. */
+    Optional<Predicate<Stored>> leftovers(Space space, List<String> dropped, List<String> kept) {
+        long abandonedMs = Environment.now().minus(UPLOAD_KEPT).toEpochMilli();
+        Set<String> old = new HashSet<>();
+        dropped.forEach(archive -> old.addAll(read(space, archive).names()));
+        old.removeAll(skipped.getOrDefault(space, Set.of()));
+        return namesIfWhole(space, kept)
+                .map(names -> piece ->
+                        !names.contains(piece.name()) && (old.contains(piece.name()) || piece.usedMs() < abandonedMs));
+    }
+
     /** Checks an older version, except for the pieces that newer ones have been found to have. */
     private synchronized Reading readOlder(Space space, String archive, Set<String> foundNames) {
         Reading known = olderVersions.get(archive);
@@ -139,8 +160,22 @@ final class KeptArchives {
         return reading;
     }
 
+    /** Notes that an upload skips a piece because the storage has it. */
+    void onSkipped(Space space, String name) {
+        if (space.name().startsWith(FileStore.VOLUME)) {
+            skipped.computeIfAbsent(space, _ -> ConcurrentHashMap.newKeySet()).add(name);
+        }
+    }
+
+    /** Notes that an upload has been saved. */
+    void onSaved(Space space, String archive) {
+        Optional.ofNullable(skipped.get(space))
+                .ifPresent(names -> names.removeAll(read(space, archive).names()));
+    }
+
     void forget(Space space) {
         damaged.remove(space);
+        skipped.remove(space);
     }
 
     /** Whether an upload of this piece should replace the stored one. */

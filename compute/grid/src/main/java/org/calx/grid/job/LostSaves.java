@@ -1,5 +1,7 @@
 package org.calx.grid.job;
 
+import java.util.Optional;
+import org.calx.grid.api.internal.Versioning;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.job.storage.DiskCopies;
 import org.calx.grid.state.DiskState;
@@ -55,8 +57,7 @@ record LostSaves(
         VolumeVersions versions = new VolumeVersions(transactions, clock, customers, workloads.jobs());
         VolumeHistory history = known == null ? new VolumeHistory() : versions.edit(space.accountId(), name);
         archives.newest(space, known == null ? null : known.archive())
-                .filter(newest ->
-                        history.all().noneMatch(older -> older.archive().equals(newest.archive())))
+                .filter(newest -> !history.archives().contains(newest.archive()))
                 .ifPresent(newest -> {
                     long jobId = known == null
                             ? workloads
@@ -78,8 +79,9 @@ record LostSaves(
                                     space.accountId())),
                             "the volume has the newer contents");
                 });
-        history.forget(older -> older.version() < history.lastNumber
-                && !archives.read(space, older.archive()).isWhole());
+        Optional<String> latest = history.find(history.lastNumber).map(Versioning.VolumeVersion::archive);
+        history.forget(older ->
+                !latest.equals(Optional.of(older)) && !archives.read(space, older).isWhole());
     }
 
     /** They count as a checkpoint, because the job may still be running. */

@@ -2,13 +2,19 @@ package org.calx.grid.job;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.grid.client.internal.versions.PieceReader;
+import org.calx.grid.protocol.Pieces.Piece;
 
 /** Where a {@link FileStore} keeps its pieces. Thread-safe. */
 interface PieceStorage {
+    /** What the smallest file takes of a disk. */
+    long BLOCK_BYTES = 4_096;
+
     /** An account's uploads, a job's outputs or a volume. */
     record Space(int accountId, String name) {}
 
@@ -17,7 +23,12 @@ interface PieceStorage {
      *
      * @param usedMs when it was last written or asked for, since 1970
      */
-    record Stored(String name, long bytes, long usedMs) {}
+    record Stored(String name, long bytes, long usedMs) {
+        /** What it takes of a quota. A temporary file is counted by its upload. */
+        long countedBytes() {
+            return name.startsWith(".") ? 0 : Math.max(bytes, BLOCK_BYTES);
+        }
+    }
 
     Set<Space> spaces();
 
@@ -37,6 +48,21 @@ interface PieceStorage {
     void touch(Space space, String name) throws IOException;
 
     InputStream open(Space space, String name) throws IOException;
+
+    /** Reads and verifies a space's pieces. It throws {@link UncheckedIOException}. */
+    default PieceReader reader(Space space) {
+        return new PieceReader(name -> {
+            try (InputStream piece = open(space, name)) {
+                byte[] content = piece.readAllBytes();
+                if (!Piece.of(content).sha256().equals(name)) {
+                    throw new IOException("the piece " + name + " is damaged");
+                }
+                return content;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+    }
 
     /** The content of the piece that lists an archive's pieces, without a long wait; empty if there is none. */
     Optional<byte[]> readList(Space space, String name);

@@ -101,17 +101,7 @@ final class TarViews {
     }
 
     private InputStream open(Key key, int firstPiece) throws IOException {
-        PieceReader reader = new PieceReader(name -> {
-            try (InputStream piece = storage.open(key.space, name)) {
-                byte[] content = piece.readAllBytes();
-                if (!Piece.of(content).sha256().equals(name)) {
-                    throw new IOException("the piece " + name + " is damaged");
-                }
-                return content;
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        PieceReader reader = storage.reader(key.space);
         Version version = Version.read(key.archive, reader).requireBoundedWork();
         return new VersionTar(version, reader, (long) firstPiece * Pieces.MAX_BYTES);
     }

@@ -1,5 +1,6 @@
 package org.calx.grid.job;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,6 +19,7 @@ import org.calx.service.Secrets;
 /** Adds and drops volumes' versions. A version goes only after a newer one is whole, and never to make room. */
 record VolumeVersions(Transactions transactions, GridClock clock, Customers customers, Table<Job> jobs) {
     private static final int CACHE_ID_BYTES = 16;
+    private static final long CLASH_KEPT_S = Duration.ofDays(30).toSeconds();
 
     /** Returns an existing volume's history, for reading. A volume of an earlier release has its contents as version 1. */
     VolumeHistory read(int accountId, String name) {
@@ -53,19 +55,52 @@ record VolumeVersions(Transactions transactions, GridClock clock, Customers cust
         }
     }
 
-    /** Deletes the versions that are no longer kept or read, and the pieces of unfinished uploads. */
+    /** Deletes the versions that are no longer needed, and the pieces of unfinished uploads unless one may be going on. */
     void tidy(int accountId, String name, FileStore files) {
-        VolumeHistory history = edit(accountId, name);
-        history.trim(readingJobIds(accountId, name), clock.nowS());
-        history.uploadUntilS = 0;
-        List<String> archives =
-                history.all().map(Versioning.VolumeVersion::archive).toList();
-        transactions.sql().afterCommit(() -> files.retainArchives(accountId, FileStore.VOLUME + name, archives));
+        tidy(accountId, name, files, true);
     }
 
-    /** Returns the archive with which a job starts. */
+    /** Deletes the pieces of all unfinished uploads too, since they would keep the quota full. */
+    void sweep(int accountId, String name, FileStore files) {
+        tidy(accountId, name, files, false);
+    }
+
+    private void tidy(int accountId, String name, FileStore files, boolean sparesUploads) {
+        VolumeHistory history = edit(accountId, name);
+        history.clashes.removeIf(clash -> untilS(clash) <= clock.nowS());
+        history.writers.keySet().removeIf(jobId -> !maySave(jobId));
+        history.trim(readingJobIds(accountId, name), clock.nowS());
+        List<String> kept = history.archives();
+        List<String> dropped =
+                history.keptArchives.stream().filter(old -> !kept.contains(old)).toList();
+        history.keptArchives = kept;
+        String space = FileStore.VOLUME + name;
+        if (sparesUploads && !(history.writers.isEmpty() && history.uploads.isEmpty())) {
+            transactions.sql().afterCommit(() -> files.dropArchives(accountId, space, dropped, kept));
+        } else {
+            history.uploadUntilS = 0;
+            transactions.sql().afterCommit(() -> files.retainArchives(accountId, space, kept));
+        }
+    }
+
+    /** Whether a job that was given a volume may still send a save. */
+    boolean maySave(long jobId) {
+        return jobs.find(jobId)
+                .filter(job -> !job.isWaiting() && (job.isOpen() || job.isDelivering()))
+                .isPresent();
+    }
+
+    /** Returns until when the losing version of a clash is kept. */
+    long untilS(VolumeHistory.Clash clash) {
+        return clock.outages().endS(clash.savedS(), CLASH_KEPT_S);
+    }
+
+    /** Returns the archive with which a job starts, and on which its next save builds. */
     Optional<String> archiveFor(Job job, String name) {
         VolumeHistory history = read(job.accountId, name);
+        if (history.writers.containsKey(job.id)) {
+            return Optional.of(history.writers.get(job.id)).filter(archive -> !archive.isEmpty());
+        }
         return history.find(history.readers.getOrDefault(job.id, history.lastNumber))
                 .map(Versioning.VolumeVersion::archive);
     }

@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.api.Tasks.VolumeView;
 import org.calx.grid.api.internal.Versioning;
 import org.calx.grid.job.storage.VolumeDesk;
-import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.recovery.lost.Reconnects;
@@ -28,7 +28,6 @@ import org.calx.grid.state.Texts;
 import org.calx.grid.state.Volume;
 import org.calx.grid.state.VolumeHistory;
 import org.calx.service.method.ApiError;
-import org.calx.service.method.ApiException;
 
 /** Folders that outlive jobs. A job gets a copy of a volume's latest version, and saves the next unless it only reads. */
 public record Volumes(Grid grid, FileStore files) {
@@ -45,6 +44,10 @@ public record Volumes(Grid grid, FileStore files) {
         return new VolumeVersions(grid, grid.clock, grid.customers, grid.jobs);
     }
 
+    VolumeSaves saves() {
+        return new VolumeSaves(versions(), files);
+    }
+
     Volume require(int accountId, String name) {
         return Optional.ofNullable(of(accountId).get(name))
                 .orElseThrow(() -> GridErrors.NOT_FOUND.because("you have no volume " + Texts.line(name)));
@@ -57,7 +60,7 @@ public record Volumes(Grid grid, FileStore files) {
                         entry.getKey(),
                         entry.getValue().bytes(),
                         entry.getValue().jobId(),
-                        isInUse(entry.getValue())))
+                        writer(accountId, entry.getKey()).isPresent()))
                 .toList();
     }
 
@@ -66,12 +69,22 @@ public record Volumes(Grid grid, FileStore files) {
         return account == null ? Map.of() : account.volumes;
     }
 
-    /** A provider that is away must not keep it for ever. */
-    private boolean isInUse(Volume volume) {
-        if (volume.jobId() == 0) {
+    /** Returns a job that may save an existing volume. */
+    Optional<Long> writer(int accountId, String name) {
+        VolumeHistory history = versions().read(accountId, name);
+        return (history.isConcurrent
+                        ? history.writers.keySet().stream()
+                        : Stream.of(of(accountId).get(name).jobId()))
+                .filter(this::isWriting)
+                .findFirst();
+    }
+
+    /** A provider that is away must not keep a volume for ever. */
+    private boolean isWriting(long jobId) {
+        if (jobId == 0) {
             return false;
         }
-        Job job = grid.jobs.find(volume.jobId()).orElseThrow();
+        Job job = grid.jobs.find(jobId).orElseThrow();
         return job.isOpen()
                 || job.isDelivering()
                         && !new Reconnects(grid.clock, grid.runtime)
@@ -79,15 +92,16 @@ public record Volumes(Grid grid, FileStore files) {
                                         grid.leases.find(job.leaseId).orElseThrow().clusterId));
     }
 
-    /** The job that may save each volume that is in use. */
+    /** A job that may save each volume that is in use. */
     Map<String, Long> writers(int accountId) {
         Map<String, Long> writers = new HashMap<>();
-        of(accountId).forEach((name, volume) -> {
-            if (isInUse(volume)) {
-                writers.put(name, volume.jobId());
-            }
-        });
+        of(accountId).keySet().forEach(name -> writer(accountId, name).ifPresent(id -> writers.put(name, id)));
         return writers;
+    }
+
+    /** Whether a volume exists, and jobs write it side by side. */
+    boolean isConcurrent(int accountId, String name) {
+        return of(accountId).containsKey(name) && versions().read(accountId, name).isConcurrent;
     }
 
     /** @param readOnly those of the names that must exist */
@@ -115,9 +129,9 @@ public record Volumes(Grid grid, FileStore files) {
         if (volume.archive() == null) {
             return Optional.of("the volume " + name + " is still empty, and a reader does not wait for its files");
         }
-        return Optional.of("job " + volume.jobId() + " is still writing the volume " + name
-                        + ", and a reader gets its last save")
-                .filter(_ -> isInUse(volume));
+        return writer(accountId, name)
+                .map(jobId -> "job " + jobId + " is still writing the volume " + name
+                        + ", and a reader gets its last save");
     }
 
     /** Rejects a caller whose job would overwrite a colleague's volume. Timed work was checked when it was ordered. */
@@ -174,6 +188,9 @@ public record Volumes(Grid grid, FileStore files) {
                 grid.changed(grid.account(job.accountId))
                         .volumes
                         .compute(name, (_, old) -> new Volume(old.archive(), old.bytes(), job.id));
+                if (isConcurrent(job.accountId, name)) {
+                    versions().edit(job.accountId, name).writers.put(job.id, saves().latest(job.accountId, name));
+                }
             }
         }
     }
@@ -189,10 +206,13 @@ public record Volumes(Grid grid, FileStore files) {
         if (job.isOpen() && job.readOnlyVolumes.contains(name) && call.archive().isEmpty()) {
             return new Ticket(files.ticket(job.accountId, space, false));
         }
-        Volume volume = writtenBy(job, name);
+        String base = baseOf(job, name).orElse("");
         call.archive().ifPresent(archive -> {
-            versions().add(job.accountId, name, uploaded(job.accountId, name, archive, job.id));
-            if (job.deadline != null && !archive.equals(volume.archive())) {
+            if (saves().apply(job.accountId, name, base, archive, job.id)) {
+                new JobFiles(grid, files).notifyBuyer(job, "volume_clash");
+            }
+            versions().edit(job.accountId, name).writers.replace(job.id, archive);
+            if (job.deadline != null && !archive.equals(base)) {
                 JobDeadline.onCheckpoint(grid.changed(job), grid.nowS());
             }
             versions().tidy(job.accountId, name, files);
@@ -200,21 +220,33 @@ public record Volumes(Grid grid, FileStore files) {
         return new Ticket(files.ticket(job.accountId, space, true));
     }
 
-    /** Returns a volume that a job may still save. */
-    Volume writtenBy(Job job, String name) {
-        Volume volume = of(job.accountId).get(name);
-        if (volume == null || volume.jobId() != job.id || job.outputsAttempt == job.attempt) {
+    /** Returns the archive on which a job's next save builds, and rejects a job that may save no more. */
+    Optional<String> baseOf(Job job, String name) {
+        if (!isGiven(job, name) || job.outputsAttempt == job.attempt) {
             throw GridErrors.NOT_FOUND.because("job " + job.id + " no longer has the volume " + Texts.line(name));
         }
-        return volume;
+        return isConcurrent(job.accountId, name)
+                ? versions().archiveFor(job, name)
+                : Optional.ofNullable(require(job.accountId, name).archive());
     }
 
-    /** Returns the volume that a whole upload makes. */
-    Volume uploaded(int accountId, String name, String archive, long jobId) {
-        List<Pieces.Piece> pieces = files.pieces(accountId, FileStore.VOLUME + name, archive)
-                .orElseThrow(() -> ApiException.invalid("archive", "is not the id of a complete upload"));
-        return new Volume(
-                archive, pieces.stream().mapToLong(Pieces.Piece::bytes).sum(), jobId);
+    private boolean isGiven(Job job, String name) {
+        Volume volume = of(job.accountId).get(name);
+        return isConcurrent(job.accountId, name)
+                ? versions().read(job.accountId, name).writers.containsKey(job.id)
+                : volume != null && volume.jobId() == job.id;
+    }
+
+    /** Says which files of other writers a job has last replaced; null if none. */
+    String clashNote(Job job) {
+        return job.volumes.values().stream()
+                .filter(of(job.accountId)::containsKey)
+                .flatMap(name -> saves().clashes(job.accountId, name).reversed().stream()
+                        .filter(clash -> clash.jobId() == job.id)
+                        .map(clash -> "it replaced another writer's " + clash.path() + " in the volume " + name
+                                + ", whose version " + clash.lostVersion() + " still has that"))
+                .findFirst()
+                .orElse(null);
     }
 
     /** Returns a job's volumes in a form that its cluster reads, or empty while that is being prepared. */
@@ -238,22 +270,23 @@ public record Volumes(Grid grid, FileStore files) {
 
     /** Deletes the pieces of unfinished uploads to the volumes that a job has. */
     void sweep(Job job) {
-        of(job.accountId).forEach((name, volume) -> {
-            if (volume.jobId() == job.id) {
-                versions().tidy(job.accountId, name, files);
-            }
-        });
+        of(job.accountId).keySet().stream()
+                .filter(name -> isGiven(job, name))
+                .forEach(name -> versions().sweep(job.accountId, name, files));
     }
 
     /** Deletes what readers and abandoned uploads have left in the volumes to which nothing is being uploaded. */
     void tidyIdle(int accountId) {
-        of(accountId).forEach((name, volume) -> {
+        for (String name : of(accountId).keySet()) {
             VolumeHistory history = versions().read(accountId, name);
-            boolean hasLeftovers = history.uploadUntilS != 0 || !history.retired.isEmpty();
-            if (hasLeftovers && history.uploadUntilS < grid.nowS() && !isInUse(volume)) {
+            boolean hasLeftovers =
+                    history.uploadUntilS != 0 || !history.retired.isEmpty() || !history.writers.isEmpty();
+            if (hasLeftovers
+                    && history.uploadUntilS < grid.nowS()
+                    && (history.isConcurrent || writer(accountId, name).isEmpty())) {
                 versions().tidy(accountId, name, files);
             }
-        });
+        }
     }
 
     /** Sets how many versions a volume keeps, and deletes the others unless a job reads them. */
@@ -261,6 +294,10 @@ public record Volumes(Grid grid, FileStore files) {
         VolumeHistory history = versions().edit(accountId, name);
         history.keep = count;
         history.downloads.clear();
+        history.uploads.clear();
+        if (count == 1) {
+            history.clashes.clear();
+        }
         versions().tidy(accountId, name, files);
     }
 
@@ -278,7 +315,7 @@ public record Volumes(Grid grid, FileStore files) {
     Optional<String> whyNeeded(int accountId, String name) {
         VolumeClaims claims = new VolumeClaims(this, accountId);
         JobQueue.waiting(grid, accountId).forEach(claims::add);
-        return claims.obstacle(0, List.of(name), Set.of()).or(() -> grid.jobs.open().stream()
+        return claims.use(name).or(() -> grid.jobs.open().stream()
                 .filter(job -> job.accountId == accountId && job.isOpen() && job.readOnlyVolumes.contains(name))
                 .map(job -> "the volume " + name + " is being read by job " + job.id)
                 .findFirst());
@@ -306,8 +343,7 @@ public record Volumes(Grid grid, FileStore files) {
     public void empty(int accountId, String archive) {
         new TreeMap<>(of(accountId)).forEach((name, volume) -> {
             if (archive.equals(volume.archive()) && isMissing(accountId, name, volume)) {
-                versions().edit(accountId, name).forget(each -> files.pieces(
-                                accountId, FileStore.VOLUME + name, each.archive())
+                versions().edit(accountId, name).forget(each -> files.pieces(accountId, FileStore.VOLUME + name, each)
                         .isEmpty());
                 grid.account(accountId).volumes.put(name, new Volume(null, 0, volume.jobId()));
             }

@@ -19,6 +19,7 @@ import static org.calx.service.method.Access.RENT;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Tasks.Autostop;
 import org.calx.grid.api.Tasks.CheckLease;
@@ -80,7 +81,7 @@ record DeliveryMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "Returns a ticket for one of a job's volumes, and takes its new contents.",
                                 new Syncing.VolumeCall(HEX, 5, 1, "cache", Optional.empty()),
                                 new Ticket(HEX))
-                        .errors(NOT_AUTHORISED, NOT_FOUND),
+                        .errors(NOT_AUTHORISED, NOT_FOUND, GridErrors.LIMIT_REACHED),
                 (_, call) -> volumes.call(service.registry.authenticate(call.secret()), call));
     }
 

@@ -34,7 +34,7 @@ import org.calx.service.ServiceMethods;
 record VolumeMethods(VolumeDesk desk, Registry registry, ServiceMethods<Grid> methods) {
     private static final String NAME = "cache";
     private static final VolumeDetails DETAILS =
-            new VolumeDetails(NAME, 10, false, List.of(new VolumeVersion(3, HEX, 10_240, Examples.NOW_S, 5)));
+            new VolumeDetails(NAME, 10, false, List.of(new VolumeVersion(3, HEX, 10_240, Examples.NOW_S, 5)), false, List.of());
 
     void declare() {
         buyers();
@@ -51,7 +51,7 @@ record VolumeMethods(VolumeDesk desk, Registry registry, ServiceMethods<Grid> me
                                 "open_volume",
                                 RENT,
                                 "Returns a version of a volume, with a ticket to read it or to upload the next.",
-                                new OpenVolume(NAME, VolumeUse.PUT, Optional.empty()),
+                                new OpenVolume(NAME, VolumeUse.PUT, Optional.empty(), Optional.empty()),
                                 new OpenedVolume(HEX, 3, Optional.of(HEX)))
                         .errors(NOT_AUTHORISED, NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
                 (caller, request) -> desk.open(caller.accountId(), caller.keyId(), request));
@@ -59,19 +59,19 @@ record VolumeMethods(VolumeDesk desk, Registry registry, ServiceMethods<Grid> me
                 command(
                                 "save_volume",
                                 RENT,
-                                "Makes an uploaded archive a volume's latest version, unless a job is writing the volume.",
-                                new SaveVolume(NAME, 2, Optional.of(HEX)),
+                                "Applies an uploaded archive to a volume's latest version, unless a job writes the volume exclusively.",
+                                new SaveVolume(NAME, 2, Optional.of(HEX), Optional.empty()),
                                 DETAILS)
-                        .errors(NOT_AUTHORISED, NOT_FOUND, WRONG_STATE),
-                (caller, request) -> desk.save(caller.accountId(), request));
+                        .errors(NOT_AUTHORISED, NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
+                (caller, request) -> desk.save(caller.accountId(), caller.keyId(), request));
         methods.stored(
                 command(
                                 "set_volume",
                                 RENT,
-                                "Sets how many versions a volume keeps, and whether colleagues may change it.",
-                                new SetVolume(NAME, Optional.of(10), Optional.empty()),
+                                "Sets how many versions a volume keeps, who may change it, and whether jobs write it side by side.",
+                                new SetVolume(NAME, Optional.of(10), Optional.empty(), Optional.empty()),
                                 DETAILS)
-                        .errors(NOT_AUTHORISED, NOT_FOUND),
+                        .errors(NOT_AUTHORISED, NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
                 (caller, request) -> desk.set(caller.accountId(), request));
     }
 

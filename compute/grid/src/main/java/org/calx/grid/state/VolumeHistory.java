@@ -1,6 +1,7 @@
 package org.calx.grid.state;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,8 +36,59 @@ public final class VolumeHistory {
     /** The random name of the volume in providers' caches. */
     public String cacheId;
 
-    /** A version that stays until a time, so that its download can finish. */
+    /** Whether jobs write it side by side. */
+    public boolean isConcurrent;
+    /** The archive that each such job has got or has last saved; empty for none. Its next save is compared with that. */
+    public Map<Long, String> writers = new TreeMap<>();
+    /** The version on which each unfinished upload builds. */
+    public Map<String, Download> uploads = new TreeMap<>();
+    /** The last uploads that were saved, so that a repeat changes nothing. */
+    public List<String> savedUploads = new ArrayList<>();
+    /** Oldest first. */
+    public List<Clash> clashes = new ArrayList<>();
+    /** The archives whose pieces the last tidying has kept. */
+    public List<String> keptArchives = List.of();
+
+    /** A version that stays until a time, so that a transfer can finish. */
     public record Download(long version, long untilS) {}
+
+    /**
+     * A save that has replaced what another writer had changed.
+     *
+     * @param version the one before that save
+     * @param loserJobId 0 unless an earlier clash shows who had written the files
+     */
+    public record Clash(long version, long jobId, long loserJobId, long savedS, Overlap overlap) {}
+
+    /**
+     * The files of a clash.
+     *
+     * @param path the first of them
+     * @param pathsDigest identifies all their paths
+     * @param lostDigest identifies their contents before the save
+     * @param wonDigest likewise after it
+     */
+    public record Overlap(int files, String path, String pathsDigest, String lostDigest, String wonDigest) {}
+
+    /** Returns all archives whose pieces must stay, the latest last. */
+    public List<String> archives() {
+        return Stream.concat(
+                        writers.values().stream().filter(archive -> !archive.isEmpty()),
+                        all().map(VolumeVersion::archive))
+                .toList();
+    }
+
+    /** Keeps the latest version, which is about to lose files. As among checkpoints, it replaces the same job's earlier loss of them. */
+    public void addClash(long jobId, long nowS, Overlap overlap) {
+        List<Clash> earlier = clashes.stream()
+                .filter(clash -> clash.overlap.pathsDigest.equals(overlap.pathsDigest))
+                .toList();
+        boolean isLoserKnown =
+                !earlier.isEmpty() && earlier.getLast().overlap.wonDigest.equals(overlap.lostDigest);
+        long loserJobId = isLoserKnown ? earlier.getLast().jobId : 0;
+        clashes.removeIf(clash -> loserJobId != 0 && clash.loserJobId == loserJobId && earlier.contains(clash));
+        clashes.add(new Clash(lastNumber, jobId, loserJobId, nowS, overlap));
+    }
 
     /** Returns all versions whose pieces must stay. */
     public Stream<VolumeVersion> all() {
@@ -57,21 +109,26 @@ public final class VolumeHistory {
         versions.add(new VolumeVersion(lastNumber, archive, bytes, nowS, jobId));
     }
 
-    /** Drops the versions beyond {@link #keep} that neither these jobs nor a download read. */
+    /** Drops the versions beyond {@link #keep} that neither these jobs, a transfer nor a clash need. */
     public void trim(Set<Long> readingJobIds, long nowS) {
         while (versions.size() > keep) {
             retired.add(versions.removeFirst());
         }
         readers.keySet().retainAll(readingJobIds);
         downloads.values().removeIf(download -> download.untilS <= nowS);
-        retired.removeIf(old -> !readers.containsValue(old.version())
-                && downloads.values().stream().noneMatch(download -> download.version == old.version()));
+        uploads.values().removeIf(upload -> upload.untilS <= nowS);
+        Set<Long> needed = new HashSet<>(readers.values());
+        Stream.concat(downloads.values().stream(), uploads.values().stream()).forEach(each -> needed.add(each.version));
+        clashes.forEach(clash -> needed.add(clash.version));
+        retired.removeIf(old -> !needed.contains(old.version()));
     }
 
-    /** Drops versions whose pieces are gone. Their readers get the latest version. */
-    public void forget(Predicate<VolumeVersion> isGone) {
-        versions.removeIf(isGone);
-        retired.removeIf(isGone);
+    /** Drops archives whose pieces are gone. Their readers get the latest version, and all files of their writers count as new. */
+    public void forget(Predicate<String> isGone) {
+        versions.removeIf(each -> isGone.test(each.archive()));
+        retired.removeIf(each -> isGone.test(each.archive()));
+        writers.replaceAll((_, archive) -> isGone.test(archive) ? "" : archive);
+        clashes.removeIf(clash -> find(clash.version).isEmpty());
         readers.values().removeIf(number -> number != 0 && find(number).isEmpty());
     }
 }

@@ -275,7 +275,8 @@ class BatchesTest extends MarketTestBase {
                 .extracting(Syncing.Details::jobId)
                 .isEqualTo(jobs.subList(0, 3));
         assertThat(job(jobs.getLast()).message().orElseThrow())
-                .endsWith("the volume cache is in use by job " + jobs.getFirst());
+                .endsWith("the volume cache is in use by job " + jobs.getFirst()
+                        + "; calx volume set cache --shared lets writers run side by side");
 
         market.call(ALICE, "cancel_job", new JobId(jobs.getFirst()), JobView.class);
         market.skip(1);

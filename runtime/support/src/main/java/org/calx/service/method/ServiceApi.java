@@ -23,6 +23,8 @@ import tools.jackson.databind.JsonNode;
  * {@link #call} and {@link #listen} without a network.
  */
 public final class ServiceApi {
+    private static final int MAX_SLOW_STEPS = 100;
+
     private static final Guard NO_GUARD = (_, _, _, handler) -> handler.get();
     private static final Set<Access> CUSTOMER_ACTIONS =
             EnumSet.of(Access.TRADE, Access.RENT, Access.WITHDRAW, Access.PROVIDER);
@@ -271,13 +273,17 @@ public final class ServiceApi {
             throw ApiError.SERVICE_UNAVAILABLE.because("this version of " + name + " has no method " + method);
         }
         JsonNode valid = Validator.read(bound.declaration.params(), params);
-        return guard.admit(
-                bound.declaration,
-                caller,
-                valid,
-                () -> blocking.contains(method)
-                        ? bound.call(caller, valid, Runnable::run, NO_GUARD, isLate)
-                        : bound.call(caller, valid, handlerThread, guard, isLate));
+        Supplier<JsonNode> handler = () -> blocking.contains(method)
+                ? bound.call(caller, valid, Runnable::run, NO_GUARD, isLate)
+                : bound.call(caller, valid, handlerThread, guard, isLate);
+        for (int steps = 0; steps < MAX_SLOW_STEPS; steps++) {
+            try {
+                return guard.admit(bound.declaration, caller, valid, handler);
+            } catch (SlowStep step) {
+                step.work.run();
+            }
+        }
+        throw ApiError.SERVICE_UNAVAILABLE.because("the service is busy or stopping; try again");
     }
 
     /**

@@ -178,6 +178,11 @@ final class MailTexts {
                         "compute/leases",
                         "Job {id} has work that is not being saved\nIt would be lost if the machine failed. The job's message shows the cause.",
                         "作业 {id} 有未保存的进度\n如果机器发生故障，这些进度将会丢失。作业的消息中说明了原因。");
+            case "volume_clash" ->
+                new Text(
+                        "compute/leases",
+                        "Job {id} has replaced another writer's files in a shared volume\ncalx volume show NAME lists the losing save, which you can fetch for 30 days.",
+                        "作业 {id} 覆盖了共享存储卷中其他写入者的文件\ncalx volume show NAME 会列出被覆盖的版本，30 天内可以下载。");
             case "outputs_delayed" ->
                 new Text(
                         "compute/leases",

@@ -29,6 +29,20 @@ public final class Versioning {
             @Field("The job that saved it; 0 for an upload.")
             long jobId) {}
 
+    /** A save that has replaced or deleted files that another writer had changed meanwhile. */
+    public record VolumeClash(
+            @Field("The version that still has the losing files.")
+            long lostVersion,
+
+            @Field("The job whose save has won; 0 for an upload.")
+            long jobId,
+
+            @Field("How many files have lost.") int files,
+            @Field("The first of their paths.") String path,
+
+            @Field(value = "Until when that version is kept.", unit = "seconds")
+            long untilS) {}
+
     /** A volume's versions and settings. */
     public record VolumeDetails(
             @Field("Its name.") String name,
@@ -39,7 +53,11 @@ public final class Versioning {
             @Field("Whether its owner's colleagues may change it.")
             boolean isShared,
 
-            @Field("Oldest first.") List<VolumeVersion> versions) {}
+            @Field("Oldest first.") List<VolumeVersion> versions,
+
+            @Field("Whether jobs write it side by side.") boolean isConcurrent,
+
+            @Field("Oldest first.") List<VolumeClash> clashes) {}
 
     /** Why a buyer opens a volume. */
     public enum VolumeUse {
@@ -59,7 +77,10 @@ public final class Versioning {
             VolumeUse use,
 
             @Field(value = "By default the latest.", min = 1)
-            Optional<Long> version) {}
+            Optional<Long> version,
+
+            @Field(value = "A random name that tells an upload from others with the same key.", max = 64)
+            Optional<String> uploadId) {}
 
     /** The answer to {@link OpenVolume}. */
     public record OpenedVolume(
@@ -74,23 +95,29 @@ public final class Versioning {
     public record SaveVolume(
             @Field(value = "Its name.", max = 60) String name,
 
-            @Field("The version that was opened, which must still be the latest.")
+            @Field("The version that was opened. The archive's changes to it are applied to the latest.")
             long baseVersion,
 
             @Field(value = "The new version's archive; absent to discard the upload.", min = 64, max = 64)
-            Optional<String> archive) {}
+            Optional<String> archive,
+
+            @Field(value = "As given to `open_volume`.", max = 64)
+            Optional<String> uploadId) {}
 
     /** Changes a volume's settings. */
     public record SetVolume(
             @Field(value = "Its name.", max = 60) String name,
 
             @Field(
-                    value = "How many versions to keep. Older ones and unfinished uploads are deleted.",
+                    value = "How many versions to keep. Older ones and unfinished uploads are deleted; with 1, also those of clashes.",
                     min = 1,
                     max = 100)
             Optional<Integer> keep,
 
-            @Field("Whether colleagues may change it.") Optional<Boolean> shared) {}
+            @Field("Whether colleagues may change it.") Optional<Boolean> shared,
+
+            @Field("Whether jobs write it side by side. If true, a new volume is created.")
+            Optional<Boolean> concurrent) {}
 
     /** Names a job's outputs, or one of its volumes. */
     public record GetLastSave(

@@ -19,8 +19,8 @@ public interface VolumeDesk {
     /** Returns a version, with a ticket that ends with an API key or session. */
     OpenedVolume open(int accountId, String keyId, OpenVolume request);
 
-    /** Makes an upload the latest version, or discards it. A repeat changes nothing. */
-    VolumeDetails save(int accountId, SaveVolume request);
+    /** Applies an upload to the latest version, or discards it. A repeat changes nothing. */
+    VolumeDetails save(int accountId, String keyId, SaveVolume request);
 
     /** Changes a volume's settings. */
     VolumeDetails set(int accountId, SetVolume request);

@@ -106,7 +106,7 @@ class VolumeVersionsTest {
         assertThat(get(1L).resolve("set/0")).hasBinaryContent(first);
         commands().list("set", Optional.empty());
         assertThat(out.toString(UTF_8)).contains("set/2\n").doesNotContain("set/1\n");
-        commands().show(Optional.of(1), Optional.empty());
+        commands().show(Optional.of(1), Optional.empty(), Optional.empty());
         assertThatThrownBy(() -> get(1L)).hasMessageContaining("has no version 1");
     }
 
@@ -156,7 +156,7 @@ class VolumeVersionsTest {
     void aReaderKeepsItsVersionWhileAWriterSavesAndAnEarlierAgentGetsTar() throws IOException {
         write("large", 9 * MIB);
         put(false);
-        commands().show(Optional.of(1), Optional.empty());
+        commands().show(Optional.of(1), Optional.empty(), Optional.empty());
         long writer = run(WRITER);
         long reader = run(READER);
         assertThatThrownBy(() -> put(false)).hasMessageContaining("in use by job " + writer);

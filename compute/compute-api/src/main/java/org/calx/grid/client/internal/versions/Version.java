@@ -2,14 +2,20 @@ package org.calx.grid.client.internal.versions;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
 
 /**
@@ -22,7 +28,7 @@ public record Version(Map<String, FileEntry> entries) {
     /** A version without files. */
     public static final Version EMPTY = new Version(Map.of());
 
-    static final String MARKER_TEXT = "calx volume 1\n";
+    private static final String MARKER_TEXT = "calx volume 1\n";
 
     private static final long FREE_WORK_BYTES = 16L << 30;
     private static final int MAX_WORK_PER_STORED_BYTE = 16;
@@ -56,6 +62,25 @@ public record Version(Map<String, FileEntry> entries) {
                     entry.withChunks(tar.chunks(headers.contentBytes())).resolve(entries));
         }
         return new Version(entries);
+    }
+
+    /**
+     * Stores its manifest, and returns its index.
+     *
+     * @param put stores a piece
+     */
+    public byte[] write(Function<byte[], Piece> put) throws IOException {
+        Map<Piece, Integer> contents = new LinkedHashMap<>();
+        InputStream manifest = new ByteArrayInputStream(Manifest.format(entries.values(), contents));
+        List<Piece> index = new ArrayList<>(List.of(put.apply(MARKER_TEXT.getBytes(UTF_8))));
+        while (manifest.available() > 0) {
+            index.add(put.apply(manifest.readNBytes(Pieces.MAX_BYTES)));
+        }
+        index.add(MARKER);
+        index.addAll(contents.keySet());
+        byte[] text = Pieces.index(index);
+        FormatException.require(text.length <= Pieces.MAX_BYTES, "a version has at most about 110,000 pieces");
+        return text;
     }
 
     /** Returns the regular files in the order of their pieces, so that a reader seldom needs a piece twice. */
@@ -99,7 +124,7 @@ public record Version(Map<String, FileEntry> entries) {
                 .toList();
     }
 
-    private static boolean hasFolder(String path, Map<String, FileEntry> newer) {
+    static boolean hasFolder(String path, Map<String, FileEntry> newer) {
         return Stream.iterate(FileEntry.parentOf(path), parent -> !parent.isEmpty(), FileEntry::parentOf)
                 .map(newer::get)
                 .allMatch(parent -> parent == null || parent.type() == FileEntry.FOLDER);

@@ -1,8 +1,5 @@
 package org.calx.grid.client.internal.versions;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -127,17 +124,6 @@ public final class VersionWriter {
                 entry.withChunks(digests.get(path).stream().map(stored::get).toList()));
         entries.replaceAll((_, entry) -> entry.resolve(entries));
         kept.forEach(entry -> entries.putIfAbsent(entry.path(), entry));
-        Map<Piece, Integer> contents = new LinkedHashMap<>();
-        InputStream manifest = new ByteArrayInputStream(Manifest.format(entries.values(), contents));
-        Piece marker = archives.put(Version.MARKER_TEXT.getBytes(UTF_8));
-        List<Piece> index = new ArrayList<>(List.of(marker));
-        while (manifest.available() > 0) {
-            index.add(archives.put(manifest.readNBytes(Pieces.MAX_BYTES)));
-        }
-        index.add(marker);
-        index.addAll(contents.keySet());
-        byte[] text = Pieces.index(index);
-        FormatException.require(text.length <= Pieces.MAX_BYTES, "a version has at most about 110,000 pieces");
-        return archives.finish(text);
+        return archives.finish(new Version(entries).write(archives::put));
     }
 }

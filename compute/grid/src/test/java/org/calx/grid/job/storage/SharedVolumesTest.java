@@ -1,0 +1,340 @@
+package org.calx.grid.job.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.SELLER;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.calx.grid.Market;
+import org.calx.grid.api.Running.JobId;
+import org.calx.grid.api.Running.JobView;
+import org.calx.grid.api.Tasks.JobStatus;
+import org.calx.grid.api.Tasks.Ticket;
+import org.calx.grid.api.Tasks.VolumeName;
+import org.calx.grid.api.internal.Batching;
+import org.calx.grid.api.internal.Storage.StorageView;
+import org.calx.grid.api.internal.Versioning;
+import org.calx.grid.api.internal.Versioning.OpenedVolume;
+import org.calx.grid.api.internal.Versioning.VolumeClash;
+import org.calx.grid.api.internal.Versioning.VolumeDetails;
+import org.calx.grid.cli.Terminal;
+import org.calx.grid.cli.VolumeCommands;
+import org.calx.grid.client.Archives;
+import org.calx.grid.client.DataLink;
+import org.calx.grid.client.internal.versions.FileEntry;
+import org.calx.grid.client.internal.versions.TarHeaders;
+import org.calx.grid.client.internal.versions.Version;
+import org.calx.grid.client.internal.versions.VersionWriter;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.state.Digests;
+import org.calx.model.ApiKey;
+import org.calx.service.method.Caller;
+import org.calx.service.method.DataHandler;
+import org.calx.service.method.NoParams;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Writers side by side. The agents send whole folders, as released ones do: by file for even jobs, and as plain tar for odd ones. */
+class SharedVolumesTest {
+    private static final String SECRET = Digests.hex("cluster-1");
+    private static final Caller OWNER = Caller.account(ALICE, "key");
+    private static final String JOB =
+            "resources: {model: H100, gpus: 1, hours: 1}\ncommand: train\nvolumes: {data: data}\n";
+
+    @TempDir
+    Path folder;
+
+    @TempDir
+    Path home;
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private Market market;
+    private Runnable duringUpload = () -> {};
+    private int requests;
+
+    @BeforeEach
+    void open() throws IOException {
+        market = new Market(folder, "", true);
+        market.venue.done(market.venue.operator.registerApiKey(new ApiKey("key", ALICE, ApiKey.TRADE)));
+        market.cluster(SELLER, 2, "2.00", 0);
+        sync();
+        market.work();
+    }
+
+    @AfterEach
+    void close() {
+        market.close();
+    }
+
+    @Test
+    void eightJobsWriteAtOnceAndNothingIsLost() throws IOException {
+        long seed = System.nanoTime();
+        System.out.println("seed " + seed);
+        Random random = new Random(seed);
+        share(true);
+        Map<String, String> expected = new HashMap<>(Map.of("model", "weights"));
+        put("model", "weights");
+        List<Long> jobs = new ArrayList<>(Stream.generate(this::run).limit(8).toList());
+        assertThat(sync()).extracting(Syncing.Details::jobId).containsExactlyElementsOf(jobs);
+        Map<Long, Map<String, String>> folders = new HashMap<>();
+        jobs.forEach(job -> folders.put(job, new TreeMap<>(expected)));
+
+        for (int round = 0; round < 3; round++) {
+            Map<Long, String> uploaded = new HashMap<>();
+            for (long job : jobs) {
+                String path = "runs/" + job + "/" + random.nextInt(2);
+                boolean deletes = folders.get(job).containsKey(path) && random.nextBoolean();
+                String text = deletes ? null : job + " in round " + round;
+                Stream.of(folders.get(job), expected).forEach(files -> files.compute(path, (_, _) -> text));
+                uploaded.put(job, upload(job, folders.get(job)));
+            }
+            put("model", "weights " + round);
+            expected.put("model", "weights " + round);
+            Collections.shuffle(jobs, random);
+            jobs.forEach(job -> move(job, Optional.of(uploaded.get(job))));
+            // Its answer was lost.
+            market.restart();
+            move(jobs.getFirst(), Optional.of(uploaded.get(jobs.getFirst())));
+            assertThat(get(null)).isEqualTo(expected);
+        }
+        assertThat(details().clashes()).isEmpty();
+    }
+
+    @Test
+    void theLastWriterWinsAndTheLosingSaveStaysForThirtyDays() throws IOException {
+        share(true);
+        long first = run();
+        long second = run();
+        save(first, Map.of("best", "first", "log-1", "1", "same", "x"));
+        save(second, Map.of("best", "second", "log-2", "2", "same", "x"));
+        save(first, Map.of("best", "first", "log-1", "11", "same", "x"));
+
+        assertThat(get(null)).isEqualTo(Map.of("best", "second", "log-1", "11", "log-2", "2", "same", "x"));
+        assertThat(details().clashes())
+                .extracting(clash -> List.of(clash.jobId(), clash.files(), clash.path()))
+                .containsExactly(List.of(second, 1, "best"));
+        long lost = details().clashes().getFirst().lostVersion();
+        commands().show(Optional.empty(), Optional.empty(), Optional.empty());
+        assertThat(out.toString(UTF_8)).contains("\nClash: job " + second, "calx volume get data FOLDER --at " + lost);
+        Stream.of(first, second).forEach(id -> market.call(ALICE, "cancel_job", new JobId(id), JobView.class));
+        assertThat(market.call(ALICE, "get_job", new JobId(second), JobStatus.class).note())
+                .hasValueSatisfying(note -> assertThat(note).contains("replaced another writer's best"));
+
+        market.skip(29 * 24 * Market.HOUR);
+        assertThat(get(lost)).isEqualTo(Map.of("best", "first", "log-1", "1", "same", "x"));
+        market.skip(25 * Market.HOUR);
+        assertThatThrownBy(() -> get(lost)).hasMessageContaining("has no version");
+    }
+
+    @Test
+    void jobsThatClashAtEachCheckpointKeepTheirLastLosingSavesOnly() throws IOException {
+        share(true);
+        long first = run();
+        long second = run();
+        for (int step = 0; step < 8; step++) {
+            save(first, Map.of("best", ("a" + step).repeat(100_000)));
+            save(second, Map.of("best", ("b" + step).repeat(100_000)));
+        }
+
+        List<String> kept = new ArrayList<>();
+        for (VolumeClash clash : details().clashes()) {
+            kept.add(get(clash.lostVersion()).get("best").substring(0, 2));
+        }
+        assertThat(kept).containsExactly("a0", "b6", "a7");
+        assertThat(market.call(ALICE, "get_storage", new NoParams(), StorageView.class).volumeBytes())
+                .as("of 3.2 MB that were saved")
+                .isLessThan(1_600_000);
+    }
+
+    @Test
+    void aFileThatReplacesAFolderIsAClashAndADeletedFolderKeepsNewFiles() throws IOException {
+        share(true);
+        put("a/old", "1");
+        put("b/old", "2");
+        long job = run();
+        put("a/new", "3");
+        put("b/new", "4");
+
+        save(job, Map.of("a", "file"));
+
+        assertThat(get(null)).isEqualTo(Map.of("a", "file", "b/new", "4"));
+        assertThat(details().clashes()).extracting(VolumeClash::path).containsExactly("a/new");
+    }
+
+    @Test
+    void uploadsNeverFailEachOtherAndFilesAreDeletedSingly() throws IOException {
+        put("old/file", "0");
+        commands().show(Optional.of(1), Optional.empty(), Optional.empty());
+        duringUpload = () -> {
+            put("second", "2");
+            commands().remove("old");
+        };
+        put("first", "1");
+        assertThat(get(null)).isEqualTo(Map.of("first", "1", "second", "2"));
+
+        duringUpload = () -> put("first", "loses");
+        put("first", "wins");
+        assertThat(out.toString(UTF_8)).contains("an upload replaced another writer's first");
+        assertThat(get(null)).containsEntry("first", "wins");
+        assertThatThrownBy(() -> commands().remove("")).hasMessageContaining("name a file");
+        assertThatThrownBy(() -> commands().remove("third")).hasMessageContaining("has no third");
+    }
+
+    @Test
+    void aReleasedClientsUploadMergesToo() throws IOException {
+        put("old", "0");
+        commands().show(Optional.of(1), Optional.empty(), Optional.empty());
+        OpenedVolume opened = market.call(ALICE, "open_volume", Map.of("name", "data", "use", "put"), OpenedVolume.class);
+        DataLink link = this::exchange;
+        Archives archives = new Archives(link.with(opened::ticket), () -> {}, _ -> {}, 1);
+        String archive = new VersionWriter(archives, Version.EMPTY)
+                .addAll(tar(Map.of("old", "0", "own", "1")))
+                .finish(List.of());
+        put("old", "2");
+
+        Map<String, Object> request = Map.of("name", "data", "base_version", opened.version(), "archive", archive);
+        LongStream.range(0, 2).forEach(_ -> market.call(ALICE, "save_volume", request, VolumeDetails.class));
+
+        assertThat(get(null)).isEqualTo(Map.of("old", "2", "own", "1"));
+    }
+
+    @Test
+    void aQuoteSaysHowToAvoidWaitingAndSharingStartsThoseThatWait() throws IOException {
+        String array = JOB + "array: {SEED: [1, 2]}\n";
+        assertThat(notes(array)).anyMatch(note -> note.contains("one at a time; calx volume set data --shared"));
+        long first = run();
+        assertThat(notes(JOB)).anyMatch(note -> note.matches("it waits.* job " + first + "; calx volume set data --shared.*"));
+        long second = run();
+        assertThat(sync()).hasSize(1);
+
+        share(true);
+        market.skip(1);
+        market.skip(1);
+        assertThat(notes(array)).noneMatch(note -> note.contains("volume"));
+        save(second, Map.of("second", "2"));
+        save(first, Map.of("first", "1"));
+
+        assertThat(get(null)).containsOnlyKeys("first", "second");
+        assertThatThrownBy(() -> share(false)).hasMessageContaining("in use by job");
+        assertThatThrownBy(() -> market.call(ALICE, "delete_volume", new VolumeName("data"), String.class))
+                .hasMessageContaining("in use by job");
+    }
+
+    private List<String> notes(String file) {
+        return market.call(ALICE, "plan_batch", Map.of("file", file), Batching.BatchPlan.class).notes();
+    }
+
+    private void share(boolean isShared) {
+        commands().show(Optional.empty(), Optional.empty(), Optional.of(isShared));
+    }
+
+    private VolumeDetails details() {
+        return market.call(ALICE, "get_volume", new VolumeName("data"), VolumeDetails.class);
+    }
+
+    private VolumeCommands commands() {
+        Terminal terminal =
+                new Terminal(new PrintStream(out), new PrintStream(out), InputStream.nullInputStream(), false, true);
+        return new VolumeCommands(market.as(OWNER), this::exchange, () -> {}, terminal, "data");
+    }
+
+    private void put(String path, String text) {
+        try {
+            commands().put(Files.writeString(Files.createTempFile(home, "put", null), text), path, false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Map<String, String> get(Long version) throws IOException {
+        Path copy = Files.createTempDirectory(home, "get");
+        commands().get("", Optional.ofNullable(version), copy);
+        Map<String, String> texts = new HashMap<>();
+        try (Stream<Path> files = Files.walk(copy)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                texts.put(copy.relativize(file).toString(), Files.readString(file));
+            }
+        }
+        return texts;
+    }
+
+    private long run() {
+        requests++;
+        long jobId = market.call(ALICE, "run_batch", Map.of("request_id", "run" + requests, "file", JOB), JobView.class)
+                .jobId();
+        market.skip(1);
+        return jobId;
+    }
+
+    private List<Syncing.Details> sync() {
+        List<String> features = List.of(Syncing.FILES, Syncing.VOLUMES, Batching.SHARED_VOLUMES, Versioning.FEATURE);
+        return market.agents.sync(new Syncing.Sync(SECRET, 0, List.of(), features)).details();
+    }
+
+    private void save(long jobId, Map<String, String> files) throws IOException {
+        move(jobId, Optional.of(upload(jobId, files)));
+    }
+
+    private String upload(long jobId, Map<String, String> files) throws IOException {
+        DataLink link = this::exchange;
+        Archives archives = new Archives(link.with(() -> move(jobId, Optional.empty())), () -> {}, _ -> {}, 1);
+        return jobId % 2 == 0
+                ? new VersionWriter(archives, Version.EMPTY).addAll(tar(files)).finish(List.of())
+                : archives.upload(tar(files));
+    }
+
+    private static InputStream tar(Map<String, String> files) {
+        ByteArrayOutputStream tar = new ByteArrayOutputStream();
+        files.forEach((path, text) -> {
+            tar.writeBytes(TarHeaders.of(new FileEntry(path, FileEntry.FILE, 0b110_100_100, 0, "", List.of()), text.length()));
+            tar.writeBytes(text.getBytes(UTF_8));
+            tar.writeBytes(TarHeaders.padding(text.length()));
+        });
+        tar.writeBytes(new byte[2 * TarHeaders.BLOCK_BYTES]);
+        return new ByteArrayInputStream(tar.toByteArray());
+    }
+
+    private String move(long jobId, Optional<String> archive) {
+        return market.as(Caller.ANONYMOUS)
+                .call("public/grid.agent_move_volume", new Syncing.VolumeCall(SECRET, jobId, 1, "data", archive), Ticket.class)
+                .ticket();
+    }
+
+    private DataLink.Answer exchange(String path, String ticket, byte[] body) {
+        try {
+            DataHandler.Reply reply = market.grid.api.data()
+                    .handle(body == null ? "GET" : "PUT", path, ticket, new ByteArrayInputStream(body == null ? new byte[0] : body));
+            if (body != null) {
+                Runnable other = duringUpload;
+                duringUpload = () -> {};
+                other.run();
+            }
+            try (InputStream in = reply.body()) {
+                return new DataLink.Answer(reply.status(), in.readAllBytes());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
