@@ -127,6 +127,9 @@ final class Checkpoints {
             OutputArchives archives = new OutputArchives(folder, job);
             try {
                 archives.delete();
+                if (!OUTPUTS.equals(packer.getKey())) {
+                    packer.getValue().command().add(VolumeTransfer.since(link, folder.getParent(), job, packer.getKey()));
+                }
                 archives.pack(Map.of(OutputArchives.OUTPUTS, packer.getValue()));
                 send(packer.getKey(), archives);
             } catch (IOException | RpcException | ToolException | InvalidJobException | IllegalArgumentException e) {
@@ -216,7 +219,7 @@ final class Checkpoints {
                 outputs.save(tar, files);
             } else {
                 new VolumeTransfer(link, folder.getParent(), job, volume)
-                        .save(reader -> archives.read(OutputArchives.OUTPUTS, Map.of(), reader), files);
+                        .save(reader -> archives.read(OutputArchives.OUTPUTS, Map.of(), reader), files, result.group(1));
             }
         }
         fingerprints.put(volume, result.group(1));

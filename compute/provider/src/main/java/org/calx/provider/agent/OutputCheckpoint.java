@@ -43,6 +43,15 @@ final class OutputCheckpoint {
                 || last.equals(knownArchive) && held.packedPaths().containsAll(knownPaths);
         PieceReader reader = new PieceReader(archives::get);
         List<FileEntry> kept = held.keptOf(isCovered ? Version.EMPTY : Version.read(last.get(), reader));
+        append(archives, reader, kept);
+        knownArchive = Optional.of(archives.upload(tar));
+        knownPaths = new HashSet<>(held.packedPaths());
+        kept.forEach(entry -> knownPaths.add(entry.path()));
+        link.saveCheckpoint(job, knownArchive, Optional.empty());
+    }
+
+    /** Begins a tar archive with entries that the venue has. */
+    static void append(Archives archives, PieceReader reader, List<FileEntry> kept) {
         for (FileEntry entry : kept) {
             archives.append(TarHeaders.of(entry, entry.bytes()));
             for (Chunk chunk : entry.chunks()) {
@@ -54,9 +63,5 @@ final class OutputCheckpoint {
             }
             archives.append(TarHeaders.padding(entry.bytes()));
         }
-        knownArchive = Optional.of(archives.upload(tar));
-        knownPaths = new HashSet<>(held.packedPaths());
-        kept.forEach(entry -> knownPaths.add(entry.path()));
-        link.saveCheckpoint(job, knownArchive, Optional.empty());
     }
 }

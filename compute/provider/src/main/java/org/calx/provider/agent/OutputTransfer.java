@@ -127,6 +127,11 @@ final class OutputTransfer {
 
     private void send(Map<String, ProcessBuilder> packers) throws InterruptedException {
         if (!archives.isPacked()) {
+            for (Syncing.Mount mount : unsentVolumes) {
+                packers.get(Outputs.archiveOf(mount.volume()))
+                        .command()
+                        .add(VolumeTransfer.since(link, agentFolder, job, mount.volume()));
+            }
             try {
                 archives.pack(packers);
             } catch (IOException | ToolException e) {
@@ -147,7 +152,7 @@ final class OutputTransfer {
                 String kind = Outputs.archiveOf(name);
                 if (!archives.isPacked() || Disk.exists(archives.file(kind))) {
                     new VolumeTransfer(link, agentFolder, job, name)
-                            .save(reader -> archives.read(kind, packers, reader), new HeldBackFiles());
+                            .save(reader -> archives.read(kind, packers, reader), new HeldBackFiles(), "");
                 }
                 unsentVolumes.remove(mount);
             });

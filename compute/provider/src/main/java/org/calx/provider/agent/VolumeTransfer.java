@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -15,6 +16,7 @@ import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.client.internal.versions.Chunk;
+import org.calx.grid.client.internal.versions.FileEntry;
 import org.calx.grid.client.internal.versions.FormatException;
 import org.calx.grid.client.internal.versions.PieceReader;
 import org.calx.grid.client.internal.versions.Version;
@@ -22,19 +24,30 @@ import org.calx.grid.client.internal.versions.VersionTar;
 import org.calx.grid.client.internal.versions.VersionWriter;
 import org.calx.grid.protocol.Pieces.Piece;
 import org.calx.grid.protocol.Work;
+import org.calx.provider.Disk;
+import org.calx.provider.ToolException;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.internal.volumes.HeldBackFiles;
+import org.calx.provider.internal.volumes.PresentFiles;
 import org.calx.provider.internal.volumes.VolumeCache;
 
 /** Fetches or saves one of a job's volumes, through the provider's cache. */
 final class VolumeTransfer {
+    private static final String SINCE = "--since=";
+    /** The packer's name for the state in which a job has found the volume. */
+    private static final String ARRIVED = "arrived";
+
     private final Link link;
+    private final Path stateFile;
     private final JobKey job;
     private final String volume;
     /** Empty if the venue stores only tar archives. */
     private final Optional<Versioning.LastSave> last;
 
     private final Optional<VolumeCache> cache;
+
+    /** A state of the volume's folder, and the archive that has its files. */
+    record SavedState(String name, String archive) {}
 
     /** Passes a volume's tar archive to a reader, and returns its result; empty if there is no archive. */
     interface Source {
@@ -45,6 +58,7 @@ final class VolumeTransfer {
         this.link = link;
         this.job = job;
         this.volume = volume;
+        stateFile = stateFile(agentFolder, job, volume);
         last = link.lastSave(job, Optional.of(volume));
         cache = last.flatMap(Versioning.LastSave::cacheId).map(id -> new VolumeCache(agentFolder, id, link.data()));
     }
@@ -63,10 +77,48 @@ final class VolumeTransfer {
                 }
             }
         }
+        noteState(ARRIVED, archive, index);
     }
 
-    /** Saves the next version, in which the held files stay as they were. */
-    void save(Source source, HeldBackFiles held) throws IOException, InterruptedException {
+    /** Returns the packer's last argument. It names the state of the volume's folder that the venue has, if that is known. */
+    static String since(Link link, Path agentFolder, JobKey job, String volume) {
+        Optional<String> state = Disk.load(stateFile(agentFolder, job, volume), SavedState.class)
+                .filter(saved -> isAtVenue(link, job, volume, saved.archive))
+                .map(SavedState::name);
+        return SINCE + state.orElse("");
+    }
+
+    private static boolean isAtVenue(Link link, JobKey job, String volume, String archive) {
+        try {
+            return link.lastSave(job, Optional.of(volume))
+                    .flatMap(Versioning.LastSave::archive)
+                    .equals(Optional.of(archive));
+        } catch (RpcException _) {
+            // A whole archive builds on nothing.
+            return false;
+        }
+    }
+
+    private static Path stateFile(Path agentFolder, JobKey job, String volume) {
+        return agentFolder.resolve(KeptOutputs.FOLDER).resolve(job.name() + "." + Outputs.archiveOf(volume) + ".state");
+    }
+
+    private void noteState(String name, String archive, List<Piece> index) {
+        try {
+            if (Version.isByFile(index)) {
+                Disk.save(stateFile, new SavedState(name, archive));
+            }
+        } catch (ToolException _) {
+            // The disk is full, and the next save packs all files.
+        }
+    }
+
+    /**
+     * Saves the next version, in which the held files stay as they were.
+     *
+     * @param state the packer's name for what it has packed; empty for a job's last save
+     */
+    void save(Source source, HeldBackFiles held, String state) throws IOException, InterruptedException {
         Archives archives = Link.uploads(session());
         Optional<String> saved;
         try {
@@ -75,24 +127,47 @@ final class VolumeTransfer {
             saved = uploadWhole(source, held, archives);
         }
         if (saved.isPresent()) {
-            cacheOnly(saved.get(), reader(archives).index(saved.get()));
+            List<Piece> index = reader(archives).index(saved.get());
+            cacheOnly(saved.get(), index);
             link.moveVolume(job, volume, saved);
+            if (!state.isEmpty()) {
+                noteState(state, saved.get(), index);
+            }
         }
     }
 
     private Optional<String> uploadByFile(Source source, HeldBackFiles held, Archives archives)
             throws IOException, InterruptedException {
-        Optional<String> archive = last.flatMap(Versioning.LastSave::archive);
-        Version base = archive.isPresent() ? Version.read(archive.get(), reader(archives)) : Version.EMPTY;
-        return source.read(tar -> new VersionWriter(archives, base).addAll(tar).finish(held.keptOf(base)));
+        Version base = base(archives);
+        return source.read(tar -> {
+            List<FileEntry> kept = new ArrayList<>();
+            if (PresentFiles.begin(tar)) {
+                kept.addAll(PresentFiles.read(tar, base));
+                held.addPresent(kept);
+            }
+            VersionWriter writer = new VersionWriter(archives, base).addAll(tar);
+            writer.repack(kept, reader(archives));
+            kept.addAll(held.keptOf(base));
+            return writer.finish(kept);
+        });
     }
 
-    private static Optional<String> uploadWhole(Source source, HeldBackFiles held, Archives archives)
+    private Optional<String> uploadWhole(Source source, HeldBackFiles held, Archives archives)
             throws IOException, InterruptedException {
         if (!held.sinceS().isEmpty()) {
             throw new OutputArchives.BusyException("a file is being written");
         }
-        return source.read(archives::upload);
+        return source.read(tar -> {
+            if (PresentFiles.begin(tar)) {
+                OutputCheckpoint.append(archives, reader(archives), PresentFiles.read(tar, base(archives)));
+            }
+            return archives.upload(tar);
+        });
+    }
+
+    private Version base(Archives archives) throws IOException {
+        Optional<String> archive = last.flatMap(Versioning.LastSave::archive);
+        return archive.isPresent() ? Version.read(archive.get(), reader(archives)) : Version.EMPTY;
     }
 
     private DataLink.Session session() {

@@ -3,10 +3,24 @@ package org.calx.provider.engine;
 /** Shell functions for the working folder, which {@link Scripts} includes. Those of a job must run with BusyBox too. */
 final class FolderScripts {
     /**
+     * A volume's state is a folder in {@code $states}. It has the {@code list} of its entries, the names that were {@code held} back, and
+     * a file from when the listing {@code began}. {@code begin_state} waits for the file system's clock to pass that time.
+     */
+    private static final String STATES = """
+            begin_state() (
+              rm -rf "$states/new" && mkdir -p "$states/new" && cd "$states/new" && : >held && echo >began || exit
+              tries=300
+              until echo >tick && [ -n "$(find tick -newer began)" ]; do
+                [ $((tries -= 1)) -gt 0 ] && sleep 0.01 || exit
+              done
+            ) 2>/dev/null
+            """;
+
+    /**
      * {@code restore_volumes} and {@code unpack_folder} replace files that an earlier job of the lease has left. What has changed since it
      * arrived or was saved exists nowhere else, and is moved aside.
      */
-    static final String RESTORE = """
+    static final String RESTORE = STATES + """
             keep() {
               count=0
               while IFS= read -r file; do
@@ -47,8 +61,15 @@ final class FolderScripts {
                 tar -xof "$job/volume-$name.tar" -C "./$path" || return
                 find "./$path" ! -type d | describe >"$marks/.arrived"
                 rm -f "$marks/.saved"
+                note_state
               done <"$job/volumes"
             }
+            note_state() (
+              states=$marks/.states
+              rm -rf "$states"
+              begin_state && (cd "./$path" && find . -exec stat -c '%i %s %Y %n' {} +) | LC_ALL=C sort | tr '\\n' '\\0' >"$states/new/list" &&
+                mv "$states/new" "$states/$(cat "$job/attempt")"
+            ) 2>/dev/null
             describe() { tr '\\n' '\\0' | xargs -0 -r stat -c '%s %Y %n' 2>/dev/null | LC_ALL=C sort -u; }
             unpack_folder() {
               [ -f "$job/folder.tar" ] || return 0
@@ -100,6 +121,47 @@ final class FolderScripts {
             """;
 
     /**
+     * {@code survey} compares the volume in the current folder with its state {@code $since}. If that works, it sets {@code $base}, and lists
+     * in {@code todo} what has changed, or has moved with its folder. {@code .calx-present} then begins the archive, and names all entries.
+     */
+    private static final String CHANGES = STATES + """
+            enter_volume() {
+              states=$PWD/.calx-volumes/$1/.states since=${2#--since=}
+              [ -n "$2" ] || states=
+              [ "$since" != arrived ] || since=$(cat "$3/attempt")
+              cd "./$1"
+            }
+            survey() {
+              listed=$1/list old=$states/$since
+              set --
+              [ ! -f "$old/list" ] || set -- '(' -cnewer "$old/began" -o -newercc "$old/began" ')' -fprint0 "$tmp/newer" ,
+              { find . -ignore_readdir_race "$@" -printf '%i %s %Ts %p\\0' || touch "$tmp/failed"; } | sort -z >"$listed" &&
+                [ ! -e "$tmp/failed" ] || return
+              [ $# != 0 ] && comm -z -13 --check-order "$old/list" "$listed" >"$tmp/moved" || return 0
+              { cut -z -d' ' -f4- "$tmp/moved" && cat "$tmp/newer"; } >"$tmp/todo" || return 0
+              xargs -0 -r sh -c 'find "$@" -maxdepth 0 -print0 || :' sh <"$old/held" >>"$tmp/todo" &&
+                sort -zu -o "$tmp/todo" "$tmp/todo" && gzip -1n <"$listed" >"$tmp/.calx-present" && base=$old
+              return 0
+            } 2>/dev/null
+            keep_state() {
+              [ "$fingerprint" != "$since" ] && cp "$tmp/held" "$states/new" &&
+                find "$states" -mindepth 1 -maxdepth 1 ! -name new ! -name "$since" -exec rm -rf {} + && mv -T "$states/new" "$states/$fingerprint"
+            } 2>/dev/null
+            pack_volume() {
+              export LC_ALL=C
+              base=
+              [ -n "$since" ] && tmp=$(mktemp -d) || exec tar -cf - .
+              trap 'rm -rf "$tmp"' EXIT
+              survey "$tmp"
+              if [ -n "$base" ]; then
+                tar -cf - -C "$tmp" .calx-present -C "$PWD" --no-recursion --null -T "$tmp/todo"
+              else
+                tar -cf - .
+              fi
+            }
+            """;
+
+    /**
      * {@code checkpoint} writes its arguments as a tar archive while the job runs, and their fingerprint to standard error. It writes
      * nothing if they have the fingerprint in {@code $known}, and exits with 75 if they cannot be listed. A file other than
      * a log is held back if it is being written, or changes while it is packed. The names of such files follow the archive. Small files go
@@ -108,12 +170,16 @@ final class FolderScripts {
      * <p>The kernel refuses a read lease on a file that is open for writing. Without Perl, under gVisor, and on a network's file system, a file must
      * instead have rested for 30 seconds.
      */
-    static final String CHECKPOINT = """
+    static final String CHECKPOINT = CHANGES + """
             LOGS='.*\\.(log|out|err|jsonl|csv|tsv|wandb)|.*tfevents[^/]*'
             SMALL='-size -2049'
             list() {
               tests=$1; shift
-              find "$@" -ignore_readdir_race -regextype posix-extended $tests -printf '%s %T@ %p\\0' | sort -zu
+              if [ -n "$base" ]; then
+                xargs -0 -r sh -fc 'find "$@" -maxdepth 0 -regextype posix-extended $0 -printf "%s %T@ %p\\0"' "$tests" <"$tmp/todo" 2>/dev/null
+              else
+                find "$@" -ignore_readdir_race -regextype posix-extended $tests -printf '%s %T@ %p\\0'
+              fi | sort -zu
             }
             names() { cut -z -d' ' -f3-; }
             busy() { echo "a folder cannot be read, or is changing" >&2; exit 75; }
@@ -145,17 +211,22 @@ final class FolderScripts {
               trap 'rm -rf "$tmp"' EXIT
               DATA="-type f ! -regex $LOGS"
               find "$@" -ignore_readdir_race >/dev/null 2>&1 || busy
+              base=
+              [ -n "$states" ] && begin_state && survey "$states/new" || { [ -z "$since" ] || survey "$tmp"; states=; }
+              [ -z "$base" ] || [ -s "$tmp/todo" ] || ! cmp -s "$base/list" "$listed" || exit 0
               list "$DATA" "$@" | names >"$tmp/all" && list "! ( $DATA )" "$@" >"$tmp/others" &&
                 at_rest "! $SMALL" "$@" >"$tmp/large" && at_rest "$SMALL" "$@" >"$tmp/small" &&
                 cat "$tmp/small" "$tmp/large" | names | sort -z >"$tmp/resting" &&
                 sort -z "$tmp/all" | comm -z -23 - "$tmp/resting" >"$tmp/held" || exit 74
-              fingerprint=$(cat "$tmp/others" "$tmp/small" "$tmp/large" "$tmp/held" | sha256sum | cut -c1-32)
+              fingerprint=$(cat "$tmp/others" "$tmp/small" "$tmp/large" "$tmp/held" ${base:+"$tmp/.calx-present"} | sha256sum | cut -c1-32)
               [ "$fingerprint" != "$known" ] || exit 0
+              [ -z "$base" ] || tar -b1 -cf - -C "$tmp" .calx-present | head -c -1024
               pack "$tmp/small" | head -c -1024
               verify "$tmp/small" "$@"
               pack "$tmp/large" "$tmp/others"
               verify "$tmp/large" "$@"
               sed -z 's,^/tmp/home/,,' "$tmp/held"
+              [ -z "$states" ] || keep_state
               [ ! -s "$tmp/held" ] || fingerprint="$fingerprint held"
               echo "$fingerprint" >&2
               exit 0

@@ -73,7 +73,10 @@ public final class RankArchives {
                 .findFirst()
                 .filter(word -> word.startsWith(RUNNING))
                 .map(word -> word.substring(RUNNING.length()));
-        volumePath = arguments.size() > (knownFingerprint.isPresent() ? 1 : 0) ? arguments.getLast() : "";
+        volumePath = arguments.stream()
+                .skip(knownFingerprint.isPresent() ? 1 : 0)
+                .findFirst()
+                .orElse("");
     }
 
     /**

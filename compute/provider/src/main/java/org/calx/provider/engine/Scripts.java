@@ -95,8 +95,9 @@ final class Scripts {
             exit $status
             """;
 
-    /** Writes the outputs, or the volume at the path that follows, as a tar archive, and what is missing to standard error. Half a checkpoint must not replace a whole one. While the job runs, {@code --running=FINGERPRINT} comes before that path. With {@code --folder=MAX_BYTES} it writes the whole working folder. With {@code --list} before the path it lists a rank's changes. */
+    /** Writes the outputs, or the volume at the path that follows, as a tar archive, and what is missing to standard error. Half a checkpoint must not replace a whole one. While the job runs, {@code --running=FINGERPRINT} comes before that path. With {@code --since=STATE} after it, only changes are packed if it can. With {@code --folder=MAX_BYTES} it writes the whole working folder. With {@code --list} before the path it lists a rank's changes. */
     static final String PACK = FolderScripts.CHECKPOINT + FolderScripts.RANKS + """
+            states= since=
             case $2 in --folder=*)
                 [ -n "$(find . ! -type d ! -path './.calx-re*' ! -path './.calx-folders/*' ! -path './.calx-volumes/*' 2>&1 | head -n 1)" ] || exit 0
                 [ "$(du -sxB1 . 2>/dev/null | cut -f1)" -le "${2#*=}" ] || { echo "it is too large" >&2; exit 3; }
@@ -109,13 +110,13 @@ final class Scripts {
             ;; --running=*)
               [ "$(cat .calx-restored 2>/dev/null)" = "$(cat "$1/attempt")" ] || exit 0
               running=yes known=${2#*=}
-              [ -z "$3" ] || { cd "./$3" && checkpoint .; exit 74; }
+              [ -z "$3" ] || { enter_volume "$3" "$4" "$1" && checkpoint .; exit 74; }
               set -- "$1" ;;
             esac
             if [ -n "$2" ]; then
               # Another rank's file may replace the target of a hard link.
               [ ! -f .calx-restored-files ] || export TAR_OPTIONS=--hard-dereference
-              [ "$(cat .calx-restored 2>/dev/null)" != "$(cat "$1/attempt")" ] || exec tar -cf - -C "./$2" .
+              [ "$(cat .calx-restored 2>/dev/null)" != "$(cat "$1/attempt")" ] || { enter_volume "$2" "$3" "$1" || exit 2; pack_volume; }
               exit
             fi
             if { [ -f "$1/checkpoint.tar" ] || [ -d "$1/s3/checkpoint" ]; } &&

@@ -109,6 +109,15 @@ public final class HeldBackFiles {
         file.write(new byte[2 * TarHeaders.BLOCK_BYTES]);
     }
 
+    /** Notes the entries that an archive of changes has in common with the last checkpoint. */
+    public void addPresent(List<FileEntry> present) {
+        packed = new HashMap<>(packed);
+        packed.remove(PresentFiles.NAME);
+        present.stream()
+                .filter(entry -> !heldSinceS.containsKey(entry.path()))
+                .forEach(entry -> packed.putIfAbsent(entry.path(), entry));
+    }
+
     /**
      * Returns what the new checkpoint takes over from the last. A program may delete its old state before it writes the new
      * one, so a deleted file stays too, while a file is held that was opened in the same interval.

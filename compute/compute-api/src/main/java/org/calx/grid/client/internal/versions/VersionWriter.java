@@ -1,5 +1,6 @@
 package org.calx.grid.client.internal.versions;
 
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.calx.grid.client.Archives;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
@@ -83,6 +85,25 @@ public final class VersionWriter {
         }
         entries.put(entry.path(), entry);
         digests.put(entry.path(), own);
+    }
+
+    /** Adds again some small files of the base that stay and whose pieces are given up. Each save does a bounded part of that work. */
+    public void repack(List<FileEntry> kept, PieceReader reader) throws IOException {
+        Map<Piece, List<FileEntry>> byPiece = kept.stream()
+                .filter(entry -> entry.chunks().size() == 1 && !entries.containsKey(entry.path()))
+                .filter(entry -> !stored.containsKey(entry.chunks().getFirst().sha256()))
+                .collect(Collectors.groupingBy(
+                        entry -> entry.chunks().getFirst().piece(), LinkedHashMap::new, Collectors.toList()));
+        long leftBytes = Pieces.MAX_BYTES;
+        for (Map.Entry<Piece, List<FileEntry>> piece : byPiece.entrySet()) {
+            leftBytes -= piece.getKey().bytes();
+            if (leftBytes < 0) {
+                return;
+            }
+            for (FileEntry entry : piece.getValue()) {
+                add(entry, new ByteArrayInputStream(reader.read(entry.chunks().getFirst())), entry.bytes());
+            }
+        }
     }
 
     private String store(byte[] chunk, boolean isOwnPiece) {

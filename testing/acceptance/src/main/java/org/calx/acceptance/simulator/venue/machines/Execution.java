@@ -131,7 +131,10 @@ final class Execution {
     /** What a packer with these arguments prints of it. */
     Process pack(List<String> command, long nowS) {
         boolean isCheckpoint = command.stream().anyMatch(word -> word.startsWith(RUNNING));
-        String last = command.getLast();
+        String last = command.stream()
+                .filter(word -> !word.startsWith("--since="))
+                .toList()
+                .getLast();
         String archive =
                 foundInVolumes.containsKey(last) ? VolumeUsers.tar(volume(last)) : String.join("\n", outputs(nowS));
         String fingerprint = Digests.hex(archive).substring(0, FINGERPRINT_CHARS);
