@@ -180,6 +180,8 @@ def _add_commands(add: Callable[..., Callable[..., argparse.Action]]) -> None:
     _volumes.add_command(add)
     files = add("files", "show what you store at the venue, as JSON")
     files("--delete-uploads", action="store_true", help="first delete the uploaded folders that no open job needs")
+    files("--max-gb", type=int, metavar="GB", help="pay for up to this much above the free quota")
+    files("--yes", "-y", action="store_true", help="do not ask")
     add("bill", "print a month's bill as CSV in the FOCUS 1.2 format")("--month")
     add("ssh", "log in to a lease; options of ssh and a command follow --", "lease")("arguments", nargs="*")
     config = add("ssh-config", "print a section for ~/.ssh/config", "lease")

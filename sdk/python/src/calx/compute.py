@@ -19,6 +19,7 @@ from calx import (
     _secrets,
     _tenders,
     _trust,
+    _storage,
     _volumes,
     arrays,
     colleagues,
@@ -215,7 +216,7 @@ def _result(client: Client, options: argparse.Namespace) -> object:
                 return client.send(grid.set_instance_autostop(name=options.lease, idle_minutes=options.minutes, **idle))
             return client.send(grid.set_autostop(lease_id=options.lease, idle_minutes=options.minutes or None, **idle))
         case "files":
-            return _storage(client, options.delete_uploads)
+            return _storage.call(client, options, lambda what: _confirm(options, what))
         case "list" if options.entries:
             return {"entries": _entries(client, options.lease)}
         case _ if options.lease is not None:
@@ -238,14 +239,6 @@ def _entries(client: Client, lease_id: int | None) -> list[grid.DealEntry]:
         page = client.send(grid.get_entries(kind="lease", number=lease_id, before_id=before_id))
         entries += page["entries"]
     return entries
-
-
-def _storage(client: Client, deletes_uploads: bool) -> grid.StorageView:
-    storage = client.send(grid.get_storage())
-    while deletes_uploads:
-        before, storage = storage, client.send(grid.delete_uploads())
-        deletes_uploads = storage["upload_bytes"] < before["upload_bytes"]
-    return storage
 
 
 def _if_known(client: Client, request: Request[R]) -> R | None:

@@ -30,6 +30,7 @@ export const NAMES: typeof PURPOSES = {
   index_adjustment: { en: 'Index adjustment', zh: '指数差额调整' },
   green_purchase: { en: 'Certificates or carbon credits', zh: '购买绿证或碳信用' },
   debt_payment: { en: 'Debt payment', zh: '清偿欠款' },
+  storage: { en: 'Stored files', zh: '文件存储' },
   outage_usage: { en: 'Usage during an outage', zh: '停机期间的用量' },
   hold: { en: 'Hold', zh: '冻结' },
   payment: { en: 'Payment', zh: '付款' },

@@ -20,6 +20,7 @@ import org.calx.grid.cli.Keeper;
 import org.calx.grid.cli.Seller;
 import org.calx.grid.cli.ServiceCommands;
 import org.calx.grid.cli.SshCommands;
+import org.calx.grid.cli.StorageCommands;
 import org.calx.grid.cli.TeamCommands;
 import org.calx.grid.cli.Terminal;
 import org.calx.grid.cli.VolumeCommands;
@@ -154,6 +155,10 @@ abstract class GridCall implements Callable<Integer> {
 
     VolumeCommands volume(String name) {
         return new VolumeCommands(rpc, data, PAUSE, terminal(), name);
+    }
+
+    StorageCommands storage() {
+        return new StorageCommands(new BuyerClient(rpc, PAUSE), terminal());
     }
 
     JobCommands jobs() {

@@ -352,12 +352,18 @@ final class RunningCommands {
     }
 
     @Command(name = "files", description = "Show what you store at the venue, and your quota.")
-    static final class FilesCommand extends GridCall {
+    static final class FilesCommand extends GridCall.Asking {
         @Option(names = "--delete-uploads", description = "Delete the uploaded folders that no open job needs.")
         private boolean deletesUploads;
 
+        @Option(names = "--max-gb", paramLabel = "GB", description = "Pay for up to this much above the free quota.")
+        private Long maxGb;
+
         @Override
         void run() {
+            if (maxGb != null) {
+                storage().setLimit(maxGb);
+            }
             jobs().storage(deletesUploads);
         }
     }

@@ -83,6 +83,7 @@ public record Departure(
             transactions.changed(customers.account(accountId)).volumes.clear();
             customers.account(accountId).volumeFirstJobs.clear();
             customers.account(accountId).volumeHistories.clear();
+            customers.account(accountId).storagePlan = null;
             customers.account(accountId).savedFolders.clear();
             customers.account(accountId).tokenRotations.clear();
             customers.account(accountId).secrets.clear();

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.calx.api.internal.env.Environment;
 import org.calx.grid.protocol.Pieces;
+import org.calx.grid.state.StoragePlan;
 import org.calx.service.shares.FairShares;
 import org.calx.support.limits.DiskSpace;
 import org.calx.support.limits.Limit;
@@ -27,10 +28,14 @@ final class FileShares {
     private static final String ADVICE = "calx storage show lists them, and how to delete them";
 
     private final Path root;
-    private final long maxAccountBytes;
+    final long maxAccountBytes;
+    private final boolean hasBucket;
     private final FairShares shares;
     private final Supplier<Map<Integer, Map<String, Long>>> scan;
     private final Map<Space, Waiting> waiting = new HashMap<>();
+
+    /** What accounts may store above their free quota; 0 for one that is behind with its payments. */
+    private volatile Map<Integer, Long> paidGb = Map.of();
 
     /** Null until the first use. */
     private Map<Integer, Usage> accounts;
@@ -63,11 +68,13 @@ final class FileShares {
      * Reads nothing yet.
      *
      * @param maxAccountBytes a quota that holds at every level
+     * @param hasBucket whether the disk holds only the pieces that are arriving
      * @param scan reads the bytes on the disk, by account and space
      */
-    FileShares(Path root, long maxAccountBytes, FairShares shares, Supplier<Map<Integer, Map<String, Long>>> scan) {
+    FileShares(Path root, long maxAccountBytes, boolean hasBucket, FairShares shares, Supplier<Map<Integer, Map<String, Long>>> scan) {
         this.root = root;
         this.maxAccountBytes = maxAccountBytes;
+        this.hasBucket = hasBucket;
         this.shares = shares;
         this.scan = scan;
     }
@@ -146,15 +153,32 @@ final class FileShares {
         return shares.levels().of(accountId);
     }
 
-    /** The most that an account may store at its present level. */
+    void setPaidGb(Map<Integer, Long> capsGb) {
+        paidGb = Map.copyOf(capsGb);
+    }
+
+    /** The most that an account may store now. */
     long quotaBytes(int accountId) {
+        long paidBytes = level(accountId) == TrustLevel.UNFUNDED
+                ? 0
+                : paidGb.getOrDefault(accountId, 0L) * StoragePlan.GB_BYTES;
+        return Math.min(maxAccountBytes, freeQuotaBytes(accountId) + paidBytes);
+    }
+
+    /** What it stores above its free quota; negative if it stores less. */
+    synchronized long excessBytes(int accountId) {
+        return usage(accountId).totalBytes - freeQuotaBytes(accountId);
+    }
+
+    /** What it may store for free at its present level. */
+    long freeQuotaBytes(int accountId) {
         Limits limits = shares.levels().limits();
         return limits.areOn() ? Math.min(maxAccountBytes, limits.of(level(accountId), Limit.STORAGE)) : maxAccountBytes;
     }
 
-    /** Whether it stores more than it may, as after a withdrawal. */
+    /** Whether it stores more than it may, as after a withdrawal. One that has paid for storage loses nothing without notice. */
     synchronized boolean isOverQuota(int accountId) {
-        return quotaLeft(accountId).bytes < 0;
+        return !paidGb.containsKey(accountId) && quotaLeft(accountId).bytes < 0;
     }
 
     /** What the operator must know if paid work lacks room on the disk. */
@@ -163,8 +187,8 @@ final class FileShares {
             Space space = each.getKey();
             long storedBytes = usage(space.accountId).bySpace.getOrDefault(space.name, 0L);
             return Environment.nanoTime() - each.getValue().sinceNs > WAITING_NS
-                    || storedBytes + diskLeft(space.accountId, false).bytes
-                            >= each.getValue().neededBytes + Pieces.MAX_BYTES;
+                    || diskLeft(space.accountId, false).bytes
+                            >= each.getValue().neededBytes + Pieces.MAX_BYTES - storedBytes;
         });
         long roomBytes = shares.roomBytes(root);
         if (roomBytes >= Pieces.MAX_BYTES && waiting.isEmpty()) {
@@ -204,6 +228,10 @@ final class FileShares {
         Limits limits = shares.levels().limits();
         long roomBytes = shares.roomBytes(root) - unwrittenBytes;
         Left room = new Left(roomBytes, () -> limits.diskFull().getMessage());
+        // Unfunded accounts keep their share, since anybody can open more of them.
+        if (hasBucket && roomBytes >= Pieces.MAX_BYTES && (!limits.areOn() || level(accountId) != TrustLevel.UNFUNDED)) {
+            return new Left(maxAccountBytes, room.reason);
+        }
         if (!limits.areOn() || roomBytes <= 0) {
             return room;
         }

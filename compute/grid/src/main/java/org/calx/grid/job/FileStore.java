@@ -93,7 +93,7 @@ public final class FileStore implements DataHandler {
 
     /** The same with the pieces in a bucket, if there is one. The folder then holds only those that are being received. */
     public FileStore(Path root, long limitBytes, Tickets tickets, FairShares fairShares, Optional<S3Folder> bucket) {
-        shares = new FileShares(root, limitBytes, fairShares, this::scan);
+        shares = new FileShares(root, limitBytes, bucket.isPresent(), fairShares, this::scan);
         storage = new OwnedStorage(
                 bucket.isPresent() ? new BucketStorage(bucket.get(), root) : new FolderStorage(root), shares::forget);
         archives = new KeptArchives(storage);

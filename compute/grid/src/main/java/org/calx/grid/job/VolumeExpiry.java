@@ -12,7 +12,7 @@ import org.calx.grid.state.parts.Transactions;
 import org.calx.service.account.Notice;
 import org.calx.support.limits.TrustLevel;
 
-/** Deletes the volumes that an unfunded account keeps above its quota, after two notices. Needs a transaction. */
+/** Deletes the volumes that an account keeps above its quota if it is unfunded or does not pay for them, after two notices. Needs a transaction. */
 record VolumeExpiry(
         Transactions transactions,
         GridClock clock,
@@ -49,7 +49,8 @@ record VolumeExpiry(
     }
 
     private boolean isAboveQuota(Account account) {
-        return volumes.files().shares.level(id(account)) == TrustLevel.UNFUNDED
+        return (volumes.files().shares.level(id(account)) == TrustLevel.UNFUNDED
+                        || account.storagePlan != null && account.storagePlan.isUnpaid)
                 && storedBytes(account) > volumes.files().shares.quotaBytes(id(account));
     }
 

@@ -50,7 +50,7 @@ public final class GridMethods {
         new TaskMethods(service, methods).declare();
         new SecretMethods(grid, grid.clock, grid.runtime, grid.customers, service.tasks.storedSecrets())
                 .declare(methods);
-        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), methods).declare();
+        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), service.storageRent, methods).declare();
         new EndpointMethods(service, methods).declare();
         new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();

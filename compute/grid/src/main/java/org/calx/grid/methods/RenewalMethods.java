@@ -92,12 +92,13 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 query(
                         "get_renewal_allowance",
                         READ,
-                        "Returns the allowance that the account's renewals, contracts and waiting jobs need.",
+                        "Returns the allowance that the account's renewals, contracts, storage and waiting jobs need.",
                         new NoParams(),
                         new RenewalAllowance(TOTAL)),
                 (caller, _) ->
                         new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
                                         + service.services.allowanceMicros(caller.accountId())
+                                        + service.storageRent.allowanceMicros(caller.accountId())
                                         + service.conversions.allowanceMicros(caller.accountId())
                                         + service.grid.contractValues.allowanceMicros(caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.journal.Statements;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Cluster;
@@ -99,7 +100,7 @@ public final class Focus {
         return bill;
     }
 
-    /** With VAT a charge is two rows, its net amount and its tax, whose sum is what was paid. */
+    /** With VAT a charge is two rows, its net amount and its tax, whose sum is what was paid. Stored files have no cluster. */
     List<Map<String, String>> rows(Bills.Charge charge, Cluster cluster, Transaction sql) {
         long taxMicros = sql.number("SELECT micros FROM charge_tax WHERE charge = ?", charge.id());
         Map<String, String> net = row(part(charge, charge.kind(), charge.micros() - taxMicros), cluster);
@@ -145,12 +146,12 @@ public final class Focus {
         row.put("ChargePeriodEnd", time(charge.toS()));
         row.put("InvoiceIssuerName", settings.issuer());
         row.put("ProviderName", settings.issuer());
-        row.put("PublisherName", cluster.name);
+        row.put("PublisherName", cluster == null ? settings.issuer() : cluster.name);
         row.put("ServiceCategory", "Compute");
         row.put("ServiceName", charge.model() + " rental");
-        row.put("RegionId", cluster.region);
+        row.put("RegionId", cluster == null ? "" : cluster.region);
         row.put("ResourceId", "lease-" + charge.leaseId());
-        row.put("RegionName", cluster.region);
+        row.put("RegionName", row.get("RegionId"));
         row.put("ResourceName", "Lease " + charge.leaseId());
         row.put("ResourceType", "Lease");
         row.put("ServiceSubcategory", "Containers");
@@ -185,6 +186,16 @@ public final class Focus {
         }
         if (charge.kind() == Bills.Kind.USAGE) {
             row.put("ChargeDescription", "Time in which the disk was kept");
+        }
+        if (charge.leaseId() == 0) {
+            row.put("ServiceSubcategory", "Object Storage");
+            row.put("ServiceName", Statements.STORED_FILES);
+            row.put("ResourceId", "storage");
+            if (charge.kind() == Bills.Kind.USAGE) {
+                row.put("ChargeDescription", "Files above the free quota");
+                row.put("SkuId", "files");
+                row.put("SkuPriceId", "files");
+            }
         }
     }
 
@@ -228,6 +239,9 @@ public final class Focus {
     /** Says how long a contract or a long lease fixes a charge's price, so that nobody hedges those hours. */
     static void noteFixedPrice(
             Table<Lease> leases, Table<FirmContract> contracts, Bills.Charge charge, Map<String, String> row) {
+        if (charge.leaseId() == 0) {
+            return;
+        }
         Lease lease = leases.find(charge.leaseId()).orElseThrow();
         long endS = contracts
                 .find(lease.contract())

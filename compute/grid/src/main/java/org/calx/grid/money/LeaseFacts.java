@@ -279,7 +279,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
             return Optional.empty();
         }
         return Optional.of(leases(
-                        "SELECT DISTINCT lease FROM charge WHERE booked_s >= ? AND "
+                        "SELECT DISTINCT lease FROM charge WHERE lease <> 0 AND booked_s >= ? AND "
                                 + (meter.buys ? "account = ?" : SOLD_BY),
                         meter.fromS,
                         meter.account)

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.internal.Choosing.Admission;
 import org.calx.model.Rating;
 import org.calx.service.facts.EstateFacts.PledgeLimit;
@@ -85,6 +86,10 @@ public final class Account extends Document {
 
     /** The working folders that its leases have left, oldest first. */
     public List<KeptFolder> savedFolders = new ArrayList<>();
+
+    /** Null unless it pays for storage above its free quota. */
+    @Internal
+    public StoragePlan storagePlan;
 
     /** When its volumes above the quota are deleted, in seconds since 1970; 0 while none are. */
     public long volumesDueS;

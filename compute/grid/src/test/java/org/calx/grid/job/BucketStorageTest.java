@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import org.calx.app.config.ConfigFile;
@@ -69,6 +70,17 @@ class BucketStorageTest {
         assertThat(folder.resolve("outputs")).hasBinaryContent(WEIGHTS);
         assertThat(standby.shares.bySpace(ALICE)).isNotEmpty().isEqualTo(active.shares.bySpace(ALICE));
         assertThat(folder.resolve("a")).isEmptyDirectory();
+    }
+
+    @Test
+    void theHostsDiskSetsNoLimit() {
+        long quotaBytes = 1L << 50;
+        Tickets tickets = new Tickets(InstantSource.system());
+
+        assertThat(new FileStore(folder, quotaBytes, tickets, new FairShares(), bucket).freeBytes(ALICE))
+                .isEqualTo(quotaBytes);
+        assertThat(new FileStore(folder.resolve("a"), quotaBytes, tickets).freeBytes(ALICE))
+                .isLessThan(quotaBytes);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package org.calx.grid.api.internal;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Optional;
 import org.calx.service.method.Field;
 
 /** What an account stores at the venue. */
@@ -32,5 +34,27 @@ public final class Storage {
             @Field(value = "Volumes, which stay.", unit = "bytes")
             long volumeBytes,
 
-            @Field("The 100 largest outputs.") List<StoredOutputs> outputs) {}
+            @Field("The 100 largest outputs.") List<StoredOutputs> outputs,
+
+            @Field("What a GB above the free quota costs for 730 hours, with the venue's VAT; absent if that is not sold.")
+            Optional<BigDecimal> price,
+
+            @Field("What the account has accepted to pay for; absent for nothing.")
+            Optional<PaidStorage> paid) {}
+
+    /** Storage above the free quota. */
+    public record PaidStorage(
+            @Field("The cap, in GB above the free quota.") long maxGb,
+            @Field("The accepted price.") BigDecimal price,
+
+            @Field("Whether cash or allowance is lacking for it. Only the free quota applies then.")
+            boolean isUnpaid) {}
+
+    /** Accepts a price and a cap for storage above the free quota. */
+    public record SetStorageLimit(
+            @Field(value = "The cap, in GB above the free quota; 0 to pay for none.", min = 0, max = 1_000_000)
+            long maxGb,
+
+            @Field(value = "The `price` of `get_storage`; needed unless the cap is 0.", min = 0, max = 1_000_000)
+            Optional<BigDecimal> price) {}
 }

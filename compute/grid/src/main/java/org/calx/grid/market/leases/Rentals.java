@@ -102,7 +102,7 @@ public record Rentals(
                         transactions
                                 .sql()
                                 .query(
-                                        "SELECT DISTINCT lease FROM charge WHERE booked_s >= ? AND to_s > ? AND from_s < ?",
+                                        "SELECT DISTINCT lease FROM charge WHERE lease <> 0 AND booked_s >= ? AND to_s > ? AND from_s < ?",
                                         row -> row.getLong(1),
                                         fromS,
                                         fromS,

@@ -11,13 +11,16 @@ import org.calx.grid.state.parts.Workloads;
 /**
  * What a customer knows a lease's charges by. Names are looked up and not copied, so that erasure reaches them.
  *
- * @param type {@code Instance}, {@code Service}, {@code Job}, {@code Contract} or {@code Lease}
+ * @param type {@code Instance}, {@code Service}, {@code Job}, {@code Contract}, {@code Lease} or {@code Storage}
  * @param userId who started it; 0 for a key without a person
  */
 public record BilledWorkload(String type, String name, int userId) {
     /** Needs a transaction. */
     public static BilledWorkload of(
             Table<Lease> leases, Table<FirmContract> contracts, Workloads workloads, long leaseId) {
+        if (leaseId == 0) {
+            return new BilledWorkload("Storage", Statements.STORED_FILES, 0);
+        }
         Lease lease = leases.find(leaseId).orElseThrow();
         Optional<Job> job = workloads.jobs().find(lease.use.jobId);
         return workloads

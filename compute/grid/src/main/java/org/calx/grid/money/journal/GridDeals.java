@@ -15,7 +15,7 @@ public final class GridDeals {
     public static final String CONTRACT = "contract";
     public static final String BOND = "bond";
 
-    /** For an account's debts whose deal is no longer known. */
+    /** For an account's stored files, and its debts whose deal is no longer known. */
     public static final String ACCOUNT = "account";
 
     private GridDeals() {}

@@ -58,7 +58,9 @@ public enum GridEntryType {
     /** A debt of an earlier entry is collected. One that has outlasted a default belongs to the deal {@code account}. */
     DEBT_PAYMENT,
     /** The venue owes a provider the hours that it delivered after a lease's end, because an outage kept that end from its agent. */
-    OUTAGE_USAGE;
+    OUTAGE_USAGE,
+    /** An account owes the venue {@code usage} for files above its free quota. Its deal is {@code account}, and its quantity GB-seconds. */
+    STORAGE;
 
     /** Returns the type as the journal stores it. */
     public String word() {

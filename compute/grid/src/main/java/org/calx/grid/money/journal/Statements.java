@@ -34,6 +34,8 @@ public final class Statements {
     public static final String INVOICED_COMMISSION = "Commission on rentals and resales";
     public static final String RENT_OF_MONTH = "Rent for usage: ";
     public static final String COMMISSION_OF_MONTH = "Commission for usage: ";
+    public static final String STORED_FILES = "Stored files";
+    private static final String INSERT_CHARGE = "INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     private static final String KEPT_TAX = "VAT kept back";
     private static final String OUTAGE_HOURS = "Hours during an outage of the venue";
 
@@ -230,6 +232,29 @@ public final class Statements {
                 .add(new TaxEntry(heading, item.text, micros), policy.taxRules().date(clock.nowS()));
     }
 
+    /** Adds stored files to the bill and the invoice of this month. Their line has lease and cluster 0, and otherwise is like a disk's. */
+    void charge(StorageSale sale, Period period) {
+        long nowS = clock.nowS();
+        long id = transactions.sql().nextId("charge");
+        List<Object> row = new ArrayList<>(List.of(id, 0, sale.accountId(), 0, 0, Lease.DISK_MODEL, Tier.STANDARD.name()));
+        row.addAll(List.of("USAGE", period.fromS(), period.toS(), period.quantity(), sale.micros(), nowS, nowS));
+        transactions.sql().update(INSERT_CHARGE, row.toArray());
+        TaxEntry.Heading heading = new TaxEntry.Heading(
+                sale.accountId(),
+                PaperSeries.RENT,
+                policy.settings().currency(),
+                0,
+                sale.terms(),
+                TaxEntry.Posting.COMMISSION.under(sale.terms()));
+        long taxMicros = new TaxLedger(transactions.sql())
+                .add(
+                        new TaxEntry(heading, STORED_FILES, "GB-hour", period.quantity(), sale.micros()),
+                        policy.taxRules().date(nowS));
+        if (taxMicros != 0) {
+            transactions.sql().update("INSERT INTO charge_tax VALUES (?, ?, ?)", id, taxMicros, sale.terms().bps());
+        }
+    }
+
     /** Adds a line to the buyer's bill, unless it is empty. */
     private void charge(BillItem item, Period period, long micros) {
         Document subject = item.subject();
@@ -257,9 +282,7 @@ public final class Statements {
                 micros,
                 nowS,
                 item.kind() == BillItem.Kind.USAGE ? fromS : nowS));
-        transactions
-                .sql()
-                .update("INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", row.toArray());
+        transactions.sql().update(INSERT_CHARGE, row.toArray());
         Sale sale = item.sale();
         if (sale == null) {
             sale = item(subject, item.kind(), nowS, 0).sale();

@@ -310,6 +310,11 @@ public final class GridApi {
         return Request.of("private/grid.delete_uploads", StorageView.class);
     }
 
+    /** Accepts a price and a cap for storage above the free quota, which is then charged daily. Optional: price. */
+    public static Request<StorageView> setStorageLimit(long maxGb) {
+        return Request.of("private/grid.set_storage_limit", StorageView.class).with("max_gb", maxGb);
+    }
+
     /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, rerun_failed. */
     public static Request<BatchPlan> planBatch(String file) {
         return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
@@ -485,7 +490,7 @@ public final class GridApi {
         return Request.of("private/grid.get_hold_rejection", HoldRejection.class);
     }
 
-    /** Returns the allowance that the account's renewals, contracts and waiting jobs need. */
+    /** Returns the allowance that the account's renewals, contracts, storage and waiting jobs need. */
     public static Request<RenewalAllowance> getRenewalAllowance() {
         return Request.of("private/grid.get_renewal_allowance", RenewalAllowance.class);
     }

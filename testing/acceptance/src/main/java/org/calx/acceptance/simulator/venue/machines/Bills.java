@@ -88,7 +88,7 @@ record Bills(Scene scene) implements Check {
         }
     }
 
-    private void checkPapers(Customer customer) {
+    void checkPapers(Customer customer) {
         int entryCount = scene.world.entries().of(JournalFeed.GRID).size();
         List<JsonNode> rows = new ArrayList<>();
         List<JsonNode> invoices = new ArrayList<>();

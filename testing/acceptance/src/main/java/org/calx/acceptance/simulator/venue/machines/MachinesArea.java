@@ -155,6 +155,7 @@ public final class MachinesArea implements Area {
 
         Stream.of("agent_report_idle", "agent_report_loads")
                 .forEach(name -> reasons.put(Actions.fullName(name), "simulated programs use no CPU time"));
+        reasons.put(Actions.fullName("set_storage_limit"), "no story fills a free quota; StoredBytesTest does");
         return reasons;
     }
 }

@@ -43,6 +43,7 @@ record CommitRules(Commit commit, Sales sales) {
         store.clusters.changes().stream()
                 .filter(change -> change.before() != null)
                 .forEach(this::expectMaintenanceCredits);
+        store.accounts.changes().forEach(new StorageRules(commit, sales.taxes)::check);
         store.greenLots.forEach(this::expectGreenPurchases);
         sales.taxes.finish();
         sales.investors.finish();

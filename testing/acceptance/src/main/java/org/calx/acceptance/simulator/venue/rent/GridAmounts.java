@@ -60,7 +60,8 @@ public final class GridAmounts implements Check {
                         INDEX_ADJUSTMENT,
                         GREEN_PURCHASE,
                         DEBT_PAYMENT,
-                        OUTAGE_USAGE -> AmountCheck.Verdict.JUDGED;
+                        OUTAGE_USAGE,
+                        STORAGE -> AmountCheck.Verdict.JUDGED;
             });
         }
     }

@@ -37,6 +37,15 @@ final class Taxes {
         return micros;
     }
 
+    /** Books what the venue sells itself now, and returns what its payer is charged. */
+    long sellOwn(int payerId, long micros, long includedBps) {
+        long bps = rateBps(venue(), status(payerId), commit.nowS);
+        long chargedMicros = Vat.convertMicros(micros, includedBps, bps);
+        sales++;
+        billedMicros += chargedMicros * bps / (ShownTerms.WHOLE_BPS + bps);
+        return chargedMicros;
+    }
+
     /** The net amount with the payer's tax. The price of a certificate includes any rate. */
     long chargeMicros(Sales.Sale sale) {
         boolean isFinal = sale.type() == GridEntryType.GREEN_PURCHASE || sale.payerId() == sale.payeeId();
