@@ -49,13 +49,15 @@ public record StorageRent(
         StoragePlan old = account.storagePlan;
         long usedGb = files.excessGb(accountId);
         if (old != null && request.maxGb() < Math.min(usedGb, old.maxGb)) {
-            throw GridErrors.WRONG_STATE.because("the account stores " + usedGb + " GB above its free quota; delete files first");
+            throw GridErrors.WRONG_STATE.because(
+                    "the account stores " + usedGb + " GB above its free quota; delete files first");
         }
         StoragePlan plan = request.maxGb() == 0 ? null : accept(accountId, request);
         if (old != null) {
             meter(account, old);
             if (!charge(account, old)) {
-                throw GridErrors.OVER_BUDGET.because("the account lacks the cash or allowance for the storage that it has used");
+                throw GridErrors.OVER_BUDGET.because(
+                        "the account lacks the cash or allowance for the storage that it has used");
             }
         }
         transactions.changed(account).storagePlan = plan;
@@ -92,7 +94,8 @@ public record StorageRent(
         StoragePlan plan = account == null ? null : account.storagePlan;
         return plan == null
                 ? 0
-                : sale(accountId, plan, plan.unbilledGbS + YEAR_MONTHS * plan.maxGb * MONTH_S).micros();
+                : sale(accountId, plan, plan.unbilledGbS + YEAR_MONTHS * plan.maxGb * MONTH_S)
+                        .micros();
     }
 
     /** Counts and charges what is due. Call it every minute. */

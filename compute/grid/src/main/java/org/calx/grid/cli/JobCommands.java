@@ -174,8 +174,8 @@ public final class JobCommands {
         rows.add(List.of("volumes", storage.volumeBytes(), "calx volume delete NAME, or set NAME --keep 1"));
         rows.add(List.of("outputs", storage.outputBytes(), "calx job delete-outputs JOB"));
         storage.outputs().forEach(each -> rows.add(List.of("  of job " + each.jobId(), each.bytes(), "")));
-        String head =
-                "The account is " + storage.level() + ", and may store " + (storage.limitBytes() >> 20) + " MiB.\n" + StorageCommands.describe(storage);
+        String head = "The account is " + storage.level() + ", and may store " + (storage.limitBytes() >> 20)
+                + " MiB.\n" + StorageCommands.describe(storage);
         terminal.result(storage, () -> head + Terminal.table("WHAT,BYTES,TO DELETE", rows, row -> row));
     }
 

@@ -27,7 +27,8 @@ public record StorageCommands(BuyerClient client, Terminal terminal) {
             terminal.confirm(
                     "Each GB above the free quota costs %s %s a month with the venue's VAT, and %d GB cost %s"
                             .formatted(
-                                    price.orElseThrow(() -> new UserError(ExitCode.FAILED, "this venue sells no storage"))
+                                    price.orElseThrow(
+                                                    () -> new UserError(ExitCode.FAILED, "this venue sells no storage"))
                                             .toPlainString(),
                                     client.info().currency(),
                                     maxGb,
@@ -46,9 +47,12 @@ public record StorageCommands(BuyerClient client, Terminal terminal) {
                         .formatted(
                                 paid.price().toPlainString(),
                                 paid.maxGb(),
-                                paid.isUnpaid() ? ", but lacks the cash or allowance; pay in, and set the cap again" : ""))
+                                paid.isUnpaid()
+                                        ? ", but lacks the cash or allowance; pay in, and set the cap again"
+                                        : ""))
                 .or(() -> storage.price()
-                        .map(price -> "More costs " + price.toPlainString() + " a GB and month: calx storage set --max-gb GB\n"))
+                        .map(price -> "More costs " + price.toPlainString()
+                                + " a GB and month: calx storage set --max-gb GB\n"))
                 .orElse("");
     }
 }

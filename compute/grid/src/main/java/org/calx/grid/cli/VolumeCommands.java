@@ -214,7 +214,8 @@ public final class VolumeCommands {
     }
 
     private VolumeDetails save(OpenedVolume opened, Optional<String> archive) {
-        return client.persist("save_volume", new SaveVolume(name, opened.version(), archive, uploadId), VolumeDetails.class);
+        return client.persist(
+                "save_volume", new SaveVolume(name, opened.version(), archive, uploadId), VolumeDetails.class);
     }
 
     private Archives archives(VolumeUse use, Optional<Long> version) {
@@ -263,9 +264,8 @@ public final class VolumeCommands {
     }
 
     private void report(long version, long files, String verb) {
-        terminal.result(
-                new Transfer(name, version, files, movedBytes.get()), () -> "%s, version %d: %d bytes %s %d %s"
-                        .formatted(name, version, movedBytes.get(), verb, files, files == 1 ? "file" : "files"));
+        terminal.result(new Transfer(name, version, files, movedBytes.get()), () -> "%s, version %d: %d bytes %s %d %s"
+                .formatted(name, version, movedBytes.get(), verb, files, files == 1 ? "file" : "files"));
     }
 
     private UserError failure(String verb, Exception cause) {

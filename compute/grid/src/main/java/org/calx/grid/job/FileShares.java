@@ -71,7 +71,12 @@ final class FileShares {
      * @param hasBucket whether the disk holds only the pieces that are arriving
      * @param scan reads the bytes on the disk, by account and space
      */
-    FileShares(Path root, long maxAccountBytes, boolean hasBucket, FairShares shares, Supplier<Map<Integer, Map<String, Long>>> scan) {
+    FileShares(
+            Path root,
+            long maxAccountBytes,
+            boolean hasBucket,
+            FairShares shares,
+            Supplier<Map<Integer, Map<String, Long>>> scan) {
         this.root = root;
         this.maxAccountBytes = maxAccountBytes;
         this.hasBucket = hasBucket;
@@ -159,9 +164,8 @@ final class FileShares {
 
     /** The most that an account may store now. */
     long quotaBytes(int accountId) {
-        long paidBytes = level(accountId) == TrustLevel.UNFUNDED
-                ? 0
-                : paidGb.getOrDefault(accountId, 0L) * StoragePlan.GB_BYTES;
+        long paidBytes =
+                level(accountId) == TrustLevel.UNFUNDED ? 0 : paidGb.getOrDefault(accountId, 0L) * StoragePlan.GB_BYTES;
         return Math.min(maxAccountBytes, freeQuotaBytes(accountId) + paidBytes);
     }
 
@@ -229,7 +233,9 @@ final class FileShares {
         long roomBytes = shares.roomBytes(root) - unwrittenBytes;
         Left room = new Left(roomBytes, () -> limits.diskFull().getMessage());
         // Unfunded accounts keep their share, since anybody can open more of them.
-        if (hasBucket && roomBytes >= Pieces.MAX_BYTES && (!limits.areOn() || level(accountId) != TrustLevel.UNFUNDED)) {
+        if (hasBucket
+                && roomBytes >= Pieces.MAX_BYTES
+                && (!limits.areOn() || level(accountId) != TrustLevel.UNFUNDED)) {
             return new Left(maxAccountBytes, room.reason);
         }
         if (!limits.areOn() || roomBytes <= 0) {

@@ -249,9 +249,8 @@ public record JobFiles(Grid grid, FileStore files) {
     public JobStatus status(Job job, String keyId) {
         boolean isDelivering = job.state != JobState.RUNNING && job.isDelivering();
         boolean isDelayed = job.undeliveredAttempt == job.attempt && job.outputsAttempt != job.attempt;
-        String lastNote = job.isOpen()
-                ? checkpointNote(job)
-                : join(checkpointNote(job), new Volumes(grid, files).clashNote(job));
+        String lastNote =
+                job.isOpen() ? checkpointNote(job) : join(checkpointNote(job), new Volumes(grid, files).clashNote(job));
         return new JobStatus(
                 job.view(),
                 isDelivering,

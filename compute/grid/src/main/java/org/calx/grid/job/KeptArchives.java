@@ -88,7 +88,8 @@ final class KeptArchives {
      */
     Optional<Reading> newest(Space space, String known) {
         return storage.list(space).stream()
-                // Of two with the same time, the known one comes first, and then a merge, whose index is longer than a writer's own.
+                // Of two with the same time, the known one comes first, and then a merge, whose index is longer than a
+                // writer's own.
                 .sorted(Comparator.comparingLong(Stored::usedMs)
                         .thenComparing(piece -> piece.name().equals(known))
                         .thenComparingLong(Stored::bytes)

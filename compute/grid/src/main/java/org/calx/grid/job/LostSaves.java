@@ -80,8 +80,8 @@ record LostSaves(
                             "the volume has the newer contents");
                 });
         Optional<String> latest = history.find(history.lastNumber).map(Versioning.VolumeVersion::archive);
-        history.forget(older ->
-                !latest.equals(Optional.of(older)) && !archives.read(space, older).isWhole());
+        history.forget(older -> !latest.equals(Optional.of(older))
+                && !archives.read(space, older).isWhole());
     }
 
     /** They count as a checkpoint, because the job may still be running. */

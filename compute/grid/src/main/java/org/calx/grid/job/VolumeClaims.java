@@ -45,7 +45,10 @@ final class VolumeClaims {
     Optional<DiskFiles.BusyVolume> firstBusy(long jobId, Collection<String> names, Set<String> readOnly) {
         for (String name : names) {
             Long writer = writers.get(name);
-            if (writer != null && writer != jobId && !readOnly.contains(name) && !volumes.isConcurrent(accountId, name)) {
+            if (writer != null
+                    && writer != jobId
+                    && !readOnly.contains(name)
+                    && !volumes.isConcurrent(accountId, name)) {
                 return use(name).map(reason -> new DiskFiles.BusyVolume(writer, reason + "; " + advice(name)));
             }
         }

@@ -93,8 +93,8 @@ final class VolumeMerges {
         Space space = request.space;
         Version latest = read(space, request.latest);
         Merge merge = Merge.of(read(space, request.base), read(space, request.own), latest);
-        String archive = put(space, merge.result().write(piece -> put(space, piece)))
-                .sha256();
+        String archive =
+                put(space, merge.result().write(piece -> put(space, piece))).sha256();
         if (merge.clashes().isEmpty()) {
             return new Result(archive, Optional.empty());
         }

@@ -45,7 +45,12 @@ record VolumeRequests(Volumes volumes, VolumeVersions versions, JobFiles jobFile
         volumes.require(accountId, name);
         VolumeHistory history = versions.read(accountId, name);
         return new VolumeDetails(
-                name, history.keep, volumes.owner(accountId, name).isShared, List.copyOf(history.versions), history.isConcurrent, volumes.saves().clashes(accountId, name));
+                name,
+                history.keep,
+                volumes.owner(accountId, name).isShared,
+                List.copyOf(history.versions),
+                history.isConcurrent,
+                volumes.saves().clashes(accountId, name));
     }
 
     @Override
@@ -85,7 +90,8 @@ record VolumeRequests(Volumes volumes, VolumeVersions versions, JobFiles jobFile
             throw GridErrors.LIMIT_REACHED.because("a volume has at most " + MAX_UPLOADS + " unfinished uploads");
         }
         history.uploads.put(
-                upload, new VolumeHistory.Download(begun == null ? history.lastNumber : begun.version(), nowS + DOWNLOAD_S));
+                upload,
+                new VolumeHistory.Download(begun == null ? history.lastNumber : begun.version(), nowS + DOWNLOAD_S));
         history.uploadUntilS = nowS + UPLOAD_S;
     }
 
@@ -127,9 +133,8 @@ record VolumeRequests(Volumes volumes, VolumeVersions versions, JobFiles jobFile
             return details(accountId, name);
         }
         requireFree(accountId, name);
-        request.archive()
-                .ifPresent(archive ->
-                        volumes.saves().apply(accountId, name, base(accountId, request, archive), archive, 0));
+        request.archive().ifPresent(archive -> volumes.saves()
+                .apply(accountId, name, base(accountId, request, archive), archive, 0));
         VolumeHistory history = versions.edit(accountId, name);
         history.uploads.remove(upload);
         if (request.archive().isEmpty()) {

@@ -37,9 +37,8 @@ record VolumeSaves(VolumeVersions versions, FileStore files) {
                     + " losing saves; fetch those that you need, and delete all with calx volume set --keep 1");
         }
         Volume merged = whole(space, merge.archive(), jobId);
-        merge.overlap()
-                .ifPresent(overlap -> versions.edit(accountId, name)
-                        .addClash(jobId, versions.clock().nowS(), overlap));
+        merge.overlap().ifPresent(overlap -> versions.edit(accountId, name)
+                .addClash(jobId, versions.clock().nowS(), overlap));
         versions.add(accountId, name, merged);
         files.archives.onSaved(space, archive);
         return merge.overlap().isPresent();

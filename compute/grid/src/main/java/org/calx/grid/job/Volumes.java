@@ -130,8 +130,8 @@ public record Volumes(Grid grid, FileStore files) {
             return Optional.of("the volume " + name + " is still empty, and a reader does not wait for its files");
         }
         return writer(accountId, name)
-                .map(jobId -> "job " + jobId + " is still writing the volume " + name
-                        + ", and a reader gets its last save");
+                .map(jobId ->
+                        "job " + jobId + " is still writing the volume " + name + ", and a reader gets its last save");
     }
 
     /** Rejects a caller whose job would overwrite a colleague's volume. Timed work was checked when it was ordered. */
@@ -270,9 +270,8 @@ public record Volumes(Grid grid, FileStore files) {
 
     /** Deletes the pieces of unfinished uploads to the volumes that a job has. */
     void sweep(Job job) {
-        of(job.accountId).keySet().stream()
-                .filter(name -> isGiven(job, name))
-                .forEach(name -> versions().sweep(job.accountId, name, files));
+        of(job.accountId).keySet().stream().filter(name -> isGiven(job, name)).forEach(name -> versions()
+                .sweep(job.accountId, name, files));
     }
 
     /** Deletes what readers and abandoned uploads have left in the volumes to which nothing is being uploaded. */

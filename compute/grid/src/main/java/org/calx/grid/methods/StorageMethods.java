@@ -21,8 +21,8 @@ import org.calx.service.method.NoParams;
 /** The methods with which customers see, buy and delete what they store. */
 record StorageMethods(StoredFiles files, StorageRent rent, ServiceMethods<Grid> methods) {
     private static final Optional<BigDecimal> PRICE = Optional.of(new BigDecimal("0.10"));
-    private static final StorageView STORAGE =
-            new StorageView("paying", 50L << 30, 8_192, 20_480, 10_240, List.of(new StoredOutputs(5, 20_480)), PRICE, Optional.empty());
+    private static final StorageView STORAGE = new StorageView(
+            "paying", 50L << 30, 8_192, 20_480, 10_240, List.of(new StoredOutputs(5, 20_480)), PRICE, Optional.empty());
 
     void declare() {
         methods.stored(

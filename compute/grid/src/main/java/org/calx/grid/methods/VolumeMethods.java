@@ -33,8 +33,8 @@ import org.calx.service.ServiceMethods;
 /** The methods for volumes' versions. */
 record VolumeMethods(VolumeDesk desk, Registry registry, ServiceMethods<Grid> methods) {
     private static final String NAME = "cache";
-    private static final VolumeDetails DETAILS =
-            new VolumeDetails(NAME, 10, false, List.of(new VolumeVersion(3, HEX, 10_240, Examples.NOW_S, 5)), false, List.of());
+    private static final VolumeDetails DETAILS = new VolumeDetails(
+            NAME, 10, false, List.of(new VolumeVersion(3, HEX, 10_240, Examples.NOW_S, 5)), false, List.of());
 
     void declare() {
         buyers();

@@ -175,7 +175,12 @@ public final class Bills {
         Focus focus = new Focus(grid.settings, accountId, billStartS(month), billStartS(month.plusMonths(1)));
         return new Bill(
                 charges.stream()
-                        .flatMap(charge -> focus.rows(charge, charge.leaseId() == 0 ? null : grid.cluster(charge.clusterId()), grid.sql()).stream()
+                        .flatMap(charge -> focus
+                                .rows(
+                                        charge,
+                                        charge.leaseId() == 0 ? null : grid.cluster(charge.clusterId()),
+                                        grid.sql())
+                                .stream()
                                 .map(
                                         BilledWorkload.of(
                                                         grid.leases,

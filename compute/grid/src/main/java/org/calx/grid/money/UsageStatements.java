@@ -41,10 +41,12 @@ record UsageStatements(
                                 + " AND kind IN ('USAGE', 'CORRECTION') GROUP BY lease, model",
                         row -> new Billed(isGpu(row.getString(1)), row.getLong(2), row.getLong(3)),
                         bill));
-        List<Long> clusters =
-                transactions.sql().query("SELECT DISTINCT cluster" + OF_BILL + " AND lease <> 0", row -> row.getLong(1), bill);
-        List<Integer> sellers =
-                transactions.sql().query("SELECT DISTINCT seller" + OF_BILL + " AND lease <> 0", row -> row.getInt(1), bill);
+        List<Long> clusters = transactions
+                .sql()
+                .query("SELECT DISTINCT cluster" + OF_BILL + " AND lease <> 0", row -> row.getLong(1), bill);
+        List<Integer> sellers = transactions
+                .sql()
+                .query("SELECT DISTINCT seller" + OF_BILL + " AND lease <> 0", row -> row.getInt(1), bill);
         String group = bills.group(accountId);
         String text = ApiJson.MAPPER.writeValueAsString(new UsageStatement(
                 settings.issuer(),

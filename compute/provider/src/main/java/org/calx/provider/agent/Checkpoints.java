@@ -128,7 +128,9 @@ final class Checkpoints {
             try {
                 archives.delete();
                 if (!OUTPUTS.equals(packer.getKey())) {
-                    packer.getValue().command().add(VolumeTransfer.since(link, folder.getParent(), job, packer.getKey()));
+                    packer.getValue()
+                            .command()
+                            .add(VolumeTransfer.since(link, folder.getParent(), job, packer.getKey()));
                 }
                 archives.pack(Map.of(OutputArchives.OUTPUTS, packer.getValue()));
                 send(packer.getKey(), archives);
@@ -219,7 +221,10 @@ final class Checkpoints {
                 outputs.save(tar, files);
             } else {
                 new VolumeTransfer(link, folder.getParent(), job, volume)
-                        .save(reader -> archives.read(OutputArchives.OUTPUTS, Map.of(), reader), files, result.group(1));
+                        .save(
+                                reader -> archives.read(OutputArchives.OUTPUTS, Map.of(), reader),
+                                files,
+                                result.group(1));
             }
         }
         fingerprints.put(volume, result.group(1));

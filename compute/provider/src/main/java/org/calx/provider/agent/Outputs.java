@@ -223,7 +223,8 @@ final class Outputs implements AutoCloseable {
         background.retain(kept);
         transfers.keySet().retainAll(kept);
         Disk.list(folder).stream()
-                .filter(file -> JobKey.parse(file.getFileName().toString().replaceFirst("\\.(targets|volume-.*\\.state)$", ""))
+                .filter(file -> JobKey.parse(
+                                file.getFileName().toString().replaceFirst("\\.(targets|volume-.*\\.state)$", ""))
                         .filter(job -> !kept.contains(job))
                         .isPresent())
                 .forEach(Disk::delete);

@@ -84,7 +84,9 @@ class VolumeChangesTest extends AgentTestBase {
     }
 
     private VolumeVersion latest() {
-        return buyer.call("get_volume", new Tasks.VolumeName("data"), VolumeDetails.class).versions().getLast();
+        return buyer.call("get_volume", new Tasks.VolumeName("data"), VolumeDetails.class)
+                .versions()
+                .getLast();
     }
 
     private JobView start(String script) {
@@ -96,7 +98,8 @@ class VolumeChangesTest extends AgentTestBase {
                 Optional.empty());
         return buyer.call(
                 "run_job",
-                new Tasks.RunTask(UUID.randomUUID().toString(), task, Optional.empty(), Optional.empty(), Optional.empty()),
+                new Tasks.RunTask(
+                        UUID.randomUUID().toString(), task, Optional.empty(), Optional.empty(), Optional.empty()),
                 JobView.class);
     }
 

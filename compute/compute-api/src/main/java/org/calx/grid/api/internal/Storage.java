@@ -36,7 +36,8 @@ public final class Storage {
 
             @Field("The 100 largest outputs.") List<StoredOutputs> outputs,
 
-            @Field("What a GB above the free quota costs for 730 hours, with the venue's VAT; absent if that is not sold.")
+            @Field(
+                    "What a GB above the free quota costs for 730 hours, with the venue's VAT; absent if that is not sold.")
             Optional<BigDecimal> price,
 
             @Field("What the account has accepted to pay for; absent for nothing.")

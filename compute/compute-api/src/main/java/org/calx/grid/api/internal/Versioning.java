@@ -109,7 +109,8 @@ public final class Versioning {
             @Field(value = "Its name.", max = 60) String name,
 
             @Field(
-                    value = "How many versions to keep. Older ones and unfinished uploads are deleted; with 1, also those of clashes.",
+                    value =
+                            "How many versions to keep. Older ones and unfinished uploads are deleted; with 1, also those of clashes.",
                     min = 1,
                     max = 100)
             Optional<Integer> keep,

@@ -236,7 +236,8 @@ public final class Statements {
     void charge(StorageSale sale, Period period) {
         long nowS = clock.nowS();
         long id = transactions.sql().nextId("charge");
-        List<Object> row = new ArrayList<>(List.of(id, 0, sale.accountId(), 0, 0, Lease.DISK_MODEL, Tier.STANDARD.name()));
+        List<Object> row =
+                new ArrayList<>(List.of(id, 0, sale.accountId(), 0, 0, Lease.DISK_MODEL, Tier.STANDARD.name()));
         row.addAll(List.of("USAGE", period.fromS(), period.toS(), period.quantity(), sale.micros(), nowS, nowS));
         transactions.sql().update(INSERT_CHARGE, row.toArray());
         TaxEntry.Heading heading = new TaxEntry.Heading(
@@ -251,7 +252,13 @@ public final class Statements {
                         new TaxEntry(heading, STORED_FILES, "GB-hour", period.quantity(), sale.micros()),
                         policy.taxRules().date(nowS));
         if (taxMicros != 0) {
-            transactions.sql().update("INSERT INTO charge_tax VALUES (?, ?, ?)", id, taxMicros, sale.terms().bps());
+            transactions
+                    .sql()
+                    .update(
+                            "INSERT INTO charge_tax VALUES (?, ?, ?)",
+                            id,
+                            taxMicros,
+                            sale.terms().bps());
         }
     }
 

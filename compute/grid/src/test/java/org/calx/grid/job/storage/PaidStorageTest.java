@@ -45,7 +45,8 @@ class PaidStorageTest {
 
     @BeforeEach
     void open() throws IOException {
-        market = new Market(folder, "limits { paying.storage = 1m, unfunded.storage = 1m }\nstorage-price = 7.30", true);
+        market =
+                new Market(folder, "limits { paying.storage = 1m, unfunded.storage = 1m }\nstorage-price = 7.30", true);
         market.venue.done(market.venue.operator.registerApiKey(new ApiKey("key", ALICE, ApiKey.TRADE)));
         market.work();
         Files.write(folder.resolve("model"), new byte[2 << 20]);
@@ -73,7 +74,9 @@ class PaidStorageTest {
         JsonNode rows = market.call(ALICE, "get_bill", Map.of(), JsonNode.class).get("rows");
         assertThat(rows.findValuesAsString("ServiceName")).containsExactly("Stored files");
         assertThat(rows.get(0).get("BilledCost").asString()).startsWith("0.12");
-        assertThat(market.call(ALICE, "get_monthly_costs", Map.of(), JsonNode.class).toString()).contains("Stored files");
+        assertThat(market.call(ALICE, "get_monthly_costs", Map.of(), JsonNode.class)
+                        .toString())
+                .contains("Stored files");
 
         market.call(ALICE, "delete_volume", new VolumeName("data"), String.class);
         assertThat(setLimit(0, PRICE).limitBytes()).isEqualTo(1 << 20);
@@ -154,8 +157,14 @@ class PaidStorageTest {
 
     private DataLink.Answer exchange(String path, String ticket, byte[] body) {
         try {
-            DataHandler.Reply reply = market.grid.api.data()
-                    .handle(body == null ? "GET" : "PUT", path, ticket, new ByteArrayInputStream(body == null ? new byte[0] : body));
+            DataHandler.Reply reply = market.grid
+                    .api
+                    .data()
+                    .handle(
+                            body == null ? "GET" : "PUT",
+                            path,
+                            ticket,
+                            new ByteArrayInputStream(body == null ? new byte[0] : body));
             try (InputStream in = reply.body()) {
                 return new DataLink.Answer(reply.status(), in.readAllBytes());
             }

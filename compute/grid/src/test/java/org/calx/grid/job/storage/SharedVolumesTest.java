@@ -138,7 +138,8 @@ class SharedVolumesTest {
         commands().show(Optional.empty(), Optional.empty(), Optional.empty());
         assertThat(out.toString(UTF_8)).contains("\nClash: job " + second, "calx volume get data FOLDER --at " + lost);
         Stream.of(first, second).forEach(id -> market.call(ALICE, "cancel_job", new JobId(id), JobView.class));
-        assertThat(market.call(ALICE, "get_job", new JobId(second), JobStatus.class).note())
+        assertThat(market.call(ALICE, "get_job", new JobId(second), JobStatus.class)
+                        .note())
                 .hasValueSatisfying(note -> assertThat(note).contains("replaced another writer's best"));
 
         market.skip(29 * 24 * Market.HOUR);
@@ -162,7 +163,8 @@ class SharedVolumesTest {
             kept.add(get(clash.lostVersion()).get("best").substring(0, 2));
         }
         assertThat(kept).containsExactly("a0", "b6", "a7");
-        assertThat(market.call(ALICE, "get_storage", new NoParams(), StorageView.class).volumeBytes())
+        assertThat(market.call(ALICE, "get_storage", new NoParams(), StorageView.class)
+                        .volumeBytes())
                 .as("of 3.2 MB that were saved")
                 .isLessThan(1_600_000);
     }
@@ -205,7 +207,8 @@ class SharedVolumesTest {
     void aReleasedClientsUploadMergesToo() throws IOException {
         put("old", "0");
         commands().show(Optional.of(1), Optional.empty(), Optional.empty());
-        OpenedVolume opened = market.call(ALICE, "open_volume", Map.of("name", "data", "use", "put"), OpenedVolume.class);
+        OpenedVolume opened =
+                market.call(ALICE, "open_volume", Map.of("name", "data", "use", "put"), OpenedVolume.class);
         DataLink link = this::exchange;
         Archives archives = new Archives(link.with(opened::ticket), () -> {}, _ -> {}, 1);
         String archive = new VersionWriter(archives, Version.EMPTY)
@@ -224,7 +227,8 @@ class SharedVolumesTest {
         String array = JOB + "array: {SEED: [1, 2]}\n";
         assertThat(notes(array)).anyMatch(note -> note.contains("one at a time; calx volume set data --shared"));
         long first = run();
-        assertThat(notes(JOB)).anyMatch(note -> note.matches("it waits.* job " + first + "; calx volume set data --shared.*"));
+        assertThat(notes(JOB))
+                .anyMatch(note -> note.matches("it waits.* job " + first + "; calx volume set data --shared.*"));
         long second = run();
         assertThat(sync()).hasSize(1);
 
@@ -242,7 +246,8 @@ class SharedVolumesTest {
     }
 
     private List<String> notes(String file) {
-        return market.call(ALICE, "plan_batch", Map.of("file", file), Batching.BatchPlan.class).notes();
+        return market.call(ALICE, "plan_batch", Map.of("file", file), Batching.BatchPlan.class)
+                .notes();
     }
 
     private void share(boolean isShared) {
@@ -289,7 +294,9 @@ class SharedVolumesTest {
 
     private List<Syncing.Details> sync() {
         List<String> features = List.of(Syncing.FILES, Syncing.VOLUMES, Batching.SHARED_VOLUMES, Versioning.FEATURE);
-        return market.agents.sync(new Syncing.Sync(SECRET, 0, List.of(), features)).details();
+        return market.agents
+                .sync(new Syncing.Sync(SECRET, 0, List.of(), features))
+                .details();
     }
 
     private void save(long jobId, Map<String, String> files) throws IOException {
@@ -307,7 +314,8 @@ class SharedVolumesTest {
     private static InputStream tar(Map<String, String> files) {
         ByteArrayOutputStream tar = new ByteArrayOutputStream();
         files.forEach((path, text) -> {
-            tar.writeBytes(TarHeaders.of(new FileEntry(path, FileEntry.FILE, 0b110_100_100, 0, "", List.of()), text.length()));
+            tar.writeBytes(
+                    TarHeaders.of(new FileEntry(path, FileEntry.FILE, 0b110_100_100, 0, "", List.of()), text.length()));
             tar.writeBytes(text.getBytes(UTF_8));
             tar.writeBytes(TarHeaders.padding(text.length()));
         });
@@ -317,14 +325,23 @@ class SharedVolumesTest {
 
     private String move(long jobId, Optional<String> archive) {
         return market.as(Caller.ANONYMOUS)
-                .call("public/grid.agent_move_volume", new Syncing.VolumeCall(SECRET, jobId, 1, "data", archive), Ticket.class)
+                .call(
+                        "public/grid.agent_move_volume",
+                        new Syncing.VolumeCall(SECRET, jobId, 1, "data", archive),
+                        Ticket.class)
                 .ticket();
     }
 
     private DataLink.Answer exchange(String path, String ticket, byte[] body) {
         try {
-            DataHandler.Reply reply = market.grid.api.data()
-                    .handle(body == null ? "GET" : "PUT", path, ticket, new ByteArrayInputStream(body == null ? new byte[0] : body));
+            DataHandler.Reply reply = market.grid
+                    .api
+                    .data()
+                    .handle(
+                            body == null ? "GET" : "PUT",
+                            path,
+                            ticket,
+                            new ByteArrayInputStream(body == null ? new byte[0] : body));
             if (body != null) {
                 Runnable other = duringUpload;
                 duringUpload = () -> {};

@@ -49,9 +49,8 @@ public record Merge(Version result, SortedSet<String> clashes) {
     }
 
     private void replace(String path, @Nullable FileEntry entry, boolean isKnownToWriter) {
-        FileEntry old = entry == null
-                ? result.entries().remove(path)
-                : result.entries().put(path, entry);
+        FileEntry old =
+                entry == null ? result.entries().remove(path) : result.entries().put(path, entry);
         if (old != null && old.type() != FileEntry.FOLDER && !isKnownToWriter && !hasSameContent(old, entry)) {
             clashes.add(path);
         }

@@ -33,7 +33,8 @@ class StoredBytesTest {
     @Test
     void theChecksJudgeChargesForStoredFiles() {
         Setup setup = LongStream.iterate(1, seed -> seed + 1)
-                .mapToObj(seed -> new Setup(seed, 4, new Setup.Choices(false, false, LocalDate.of(2026, 8, 30), "short", false), folder))
+                .mapToObj(seed -> new Setup(
+                        seed, 4, new Setup.Choices(false, false, LocalDate.of(2026, 8, 30), "short", false), folder))
                 .filter(each -> "agent".equals(TaxArea.role(each)))
                 .findFirst()
                 .orElseThrow();
@@ -56,7 +57,8 @@ class StoredBytesTest {
             customer.api().call("private/grid.set_storage_limit", "'max_gb': 2, 'price': 73");
             JsonNode opened = customer.api().call("private/grid.open_volume", "'name': 'data', 'use': 'put'");
             String archive = world.venue().run(() -> upload(customer, opened));
-            customer.api().call("private/grid.save_volume", "'name': 'data', 'base_version': 0, 'archive': '%s'", archive);
+            customer.api()
+                    .call("private/grid.save_volume", "'name': 'data', 'base_version': 0, 'archive': '%s'", archive);
 
             for (int day = 0; day < setup.days(); day++) {
                 world.advanceTo(setup.endOfDay(day));
@@ -68,7 +70,11 @@ class StoredBytesTest {
 
             assertThat(journal.violations()).isEmpty();
             assertThat(journal.errors()).isEmpty();
-            assertThat(journal.tally().counts().get(JournalFeed.checkName(GridEntryType.STORAGE)).judged()).isGreaterThan(2);
+            assertThat(journal.tally()
+                            .counts()
+                            .get(JournalFeed.checkName(GridEntryType.STORAGE))
+                            .judged())
+                    .isGreaterThan(2);
             assertThat(customer.money("equity")).isLessThan(BigDecimal.valueOf(1_000));
         }
     }
