@@ -80,13 +80,7 @@ public record Departure(
         transactions.sql().update("DELETE FROM folder WHERE account = ?", accountId);
         transactions.sql().update("DELETE FROM join_token WHERE account = ?", accountId);
         if (customers.accounts().get(accountId) != null) {
-            transactions.changed(customers.account(accountId)).volumes.clear();
-            customers.account(accountId).volumeFirstJobs.clear();
-            customers.account(accountId).volumeHistories.clear();
-            customers.account(accountId).storagePlan = null;
-            customers.account(accountId).savedFolders.clear();
-            customers.account(accountId).tokenRotations.clear();
-            customers.account(accountId).secrets.clear();
+            eraseStored(transactions.changed(customers.account(accountId)));
         }
         for (long id : ids("job", accountId)) {
             Job job = transactions.changed(workloads.jobs().find(id).orElseThrow());
@@ -135,6 +129,16 @@ public record Departure(
                 List.of(
                         "leases, bills and signed usage reports, which the other parties' accounts rest on",
                         "the names of nodes and of groups of related accounts"));
+    }
+
+    private static void eraseStored(Account account) {
+        account.volumes.clear();
+        account.volumeFirstJobs.clear();
+        account.volumeHistories.clear();
+        account.storagePlan = null;
+        account.savedFolders.clear();
+        account.tokenRotations.clear();
+        account.secrets.clear();
     }
 
     private List<Long> ids(String table, int accountId) {

@@ -16,6 +16,7 @@ import org.calx.grid.money.UserBudgets;
 import org.calx.grid.providers.GpuVerifier;
 import org.calx.grid.recovery.GridRecovery;
 import org.calx.grid.service.GridService;
+import org.calx.grid.service.StorageRents;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.parts.CardJournal;
 import org.calx.service.ServiceMethods;
@@ -50,7 +51,7 @@ public final class GridMethods {
         new TaskMethods(service, methods).declare();
         new SecretMethods(grid, grid.clock, grid.runtime, grid.customers, service.tasks.storedSecrets())
                 .declare(methods);
-        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), service.storageRent, methods).declare();
+        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), StorageRents.of(service), methods).declare();
         new EndpointMethods(service, methods).declare();
         new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();

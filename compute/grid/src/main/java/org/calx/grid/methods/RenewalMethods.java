@@ -39,6 +39,7 @@ import org.calx.grid.methods.api.CostApi.Runway;
 import org.calx.grid.methods.api.CostApi.RunwayLimit;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.service.GridService;
+import org.calx.grid.service.StorageRents;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -98,7 +99,7 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 (caller, _) ->
                         new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
                                         + service.services.allowanceMicros(caller.accountId())
-                                        + service.storageRent.allowanceMicros(caller.accountId())
+                                        + StorageRents.of(service).allowanceMicros(caller.accountId())
                                         + service.conversions.allowanceMicros(caller.accountId())
                                         + service.grid.contractValues.allowanceMicros(caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));

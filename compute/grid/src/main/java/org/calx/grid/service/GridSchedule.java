@@ -78,7 +78,7 @@ final class GridSchedule {
             service.carbon.refresh();
             List.copyOf(service.grid.nodes.open()).forEach(service.challenges::applyRules);
             service.savedFolders.doWork();
-            service.storageRent.doWork();
+            StorageRents.of(service).doWork();
             service.indexFeed.doWork();
             service.runways.doWork();
         }

@@ -11,7 +11,6 @@ import org.calx.grid.accounts.Departure;
 import org.calx.grid.accounts.MonthUsage;
 import org.calx.grid.accounts.Overview;
 import org.calx.grid.accounts.Runways;
-import org.calx.grid.accounts.StorageRent;
 import org.calx.grid.api.Renting.LeasePage;
 import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Paging;
@@ -26,12 +25,10 @@ import org.calx.grid.job.Folders;
 import org.calx.grid.job.IdleLeases;
 import org.calx.grid.job.JobFiles;
 import org.calx.grid.job.Jobs;
-import org.calx.grid.job.StoredFiles;
 import org.calx.grid.job.TaskRunner;
 import org.calx.grid.job.Tunnels;
 import org.calx.grid.job.storage.DiskParts;
 import org.calx.grid.job.storage.SavedFolders;
-import org.calx.grid.job.workloads.Funds;
 import org.calx.grid.market.Auctions;
 import org.calx.grid.market.BookViews;
 import org.calx.grid.market.Conversions;
@@ -133,7 +130,6 @@ public final class GridService
     public final Renewals renewals;
     public final Instances instances;
     public final SavedFolders savedFolders;
-    public final StorageRent storageRent;
     public final InstanceWatch instanceWatch;
     public CardDesk cardDesk;
     public Challenges challenges;
@@ -199,14 +195,6 @@ public final class GridService
         services = new Services(tasks, endpoints, renewals);
         InstanceRentals rentals = new InstanceRentals(grid, matcher, leases, settlement);
         savedFolders = DiskParts.savedFolders(grid);
-        storageRent = new StorageRent(
-                grid,
-                grid.clock,
-                grid.policy,
-                new Funds(grid.runtime, grid.settings, grid.customers),
-                bills,
-                escrow.journal(),
-                new StoredFiles(grid, jobFiles.files()));
         instances = new Instances(grid, rentals, renewals, jobs, secrets);
         instanceWatch = new InstanceWatch(grid, instances, rentals);
         routeHolds();

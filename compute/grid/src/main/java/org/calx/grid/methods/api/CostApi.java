@@ -60,7 +60,7 @@ public final class CostApi {
 
             @Field(
                     value = "What that is.",
-                    values = {"Instance", "Service", "Job", "Contract", "Lease"})
+                    values = {"Instance", "Service", "Job", "Contract", "Lease", "Storage"})
             String type,
 
             @Field("Who started it.") Optional<Integer> userId,
