@@ -51,7 +51,8 @@ public final class GridMethods {
         new TaskMethods(service, methods).declare();
         new SecretMethods(grid, grid.clock, grid.runtime, grid.customers, service.tasks.storedSecrets())
                 .declare(methods);
-        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), StorageRents.of(service), methods).declare();
+        new StorageMethods(new StoredFiles(grid, service.jobFiles.files()), StorageRents.of(service), methods)
+                .declare();
         new EndpointMethods(service, methods).declare();
         new ServingMethods(service.services, methods).declare();
         new BatchMethods(service, methods).declare();

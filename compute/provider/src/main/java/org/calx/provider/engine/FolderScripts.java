@@ -135,7 +135,7 @@ final class FolderScripts {
               listed=$1/list old=$states/$since
               set --
               [ ! -f "$old/list" ] || set -- '(' -cnewer "$old/began" -o -newercc "$old/began" ')' -fprint0 "$tmp/newer" ,
-              { find . -ignore_readdir_race "$@" -printf '%i %s %Ts %p\\0' || touch "$tmp/failed"; } | sort -z >"$listed" &&
+              { find . -ignore_readdir_race "$@" -printf '%i %s %Ts %p\\0' || touch "$tmp/failed"; } | sort -z -S 64M >"$listed" &&
                 [ ! -e "$tmp/failed" ] || return
               [ $# != 0 ] && comm -z -13 --check-order "$old/list" "$listed" >"$tmp/moved" || return 0
               { cut -z -d' ' -f4- "$tmp/moved" && cat "$tmp/newer"; } >"$tmp/todo" || return 0
