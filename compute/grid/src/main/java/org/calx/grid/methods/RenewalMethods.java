@@ -39,6 +39,7 @@ import org.calx.grid.methods.api.CostApi.Runway;
 import org.calx.grid.methods.api.CostApi.RunwayLimit;
 import org.calx.grid.money.Accruals;
 import org.calx.grid.service.GridService;
+import org.calx.grid.service.StorageRents;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
@@ -92,12 +93,13 @@ record RenewalMethods(GridService service, ServiceMethods<Grid> methods) {
                 query(
                         "get_renewal_allowance",
                         READ,
-                        "Returns the allowance that the account's renewals, contracts and waiting jobs need.",
+                        "Returns the allowance that the account's renewals, contracts, storage and waiting jobs need.",
                         new NoParams(),
                         new RenewalAllowance(TOTAL)),
                 (caller, _) ->
                         new RenewalAllowance(Amounts.decimal(service.instances.allowanceMicros(caller.accountId())
                                         + service.services.allowanceMicros(caller.accountId())
+                                        + StorageRents.of(service).allowanceMicros(caller.accountId())
                                         + service.conversions.allowanceMicros(caller.accountId())
                                         + service.grid.contractValues.allowanceMicros(caller.accountId()))
                                 .add(JobQueue.maxTotal(service.grid, caller.accountId()))));

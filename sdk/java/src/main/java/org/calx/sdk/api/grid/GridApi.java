@@ -400,6 +400,11 @@ public final class GridApi {
         return Request.of("private/grid.delete_uploads", StorageView.class);
     }
 
+    /** Accepts a price and a cap for storage above the free quota, which is then charged daily. Optional: price. */
+    public static Request<StorageView> setStorageLimit(long maxGb) {
+        return Request.of("private/grid.set_storage_limit", StorageView.class).with("max_gb", maxGb);
+    }
+
     /** Checks a job file that may be an array, wait or mount local files, and returns what to upload and what it can cost. Optional: lease_id, hours, env, secrets, array, may_wait, max_price, budget, rerun_failed. */
     public static Request<BatchPlan> planBatch(String file) {
         return Request.of("private/grid.plan_batch", BatchPlan.class).with("file", file);
@@ -617,7 +622,7 @@ public final class GridApi {
         return Request.of("private/grid.get_hold_rejection", HoldRejection.class);
     }
 
-    /** Returns the allowance that the account's renewals, contracts and waiting jobs need. */
+    /** Returns the allowance that the account's renewals, contracts, storage and waiting jobs need. */
     public static Request<RenewalAllowance> getRenewalAllowance() {
         return Request.of("private/grid.get_renewal_allowance", RenewalAllowance.class);
     }
@@ -694,21 +699,21 @@ public final class GridApi {
         return Request.of("private/grid.get_volume", VolumeDetails.class).with("name", name);
     }
 
-    /** Returns a version of a volume, with a ticket to read it or to upload the next. Optional: version. */
+    /** Returns a version of a volume, with a ticket to read it or to upload the next. Optional: version, upload_id. */
     public static Request<OpenedVolume> openVolume(String name, String use) {
         return Request.of("private/grid.open_volume", OpenedVolume.class)
                 .with("name", name)
                 .with("use", use);
     }
 
-    /** Makes an uploaded archive a volume's latest version, unless a job is writing the volume. Optional: archive. */
+    /** Applies an uploaded archive to a volume's latest version, unless a job writes the volume exclusively. Optional: archive, upload_id. */
     public static Request<VolumeDetails> saveVolume(String name, long baseVersion) {
         return Request.of("private/grid.save_volume", VolumeDetails.class)
                 .with("name", name)
                 .with("base_version", baseVersion);
     }
 
-    /** Sets how many versions a volume keeps, and whether colleagues may change it. Optional: keep, shared. */
+    /** Sets how many versions a volume keeps, who may change it, and whether jobs write it side by side. Optional: keep, shared, concurrent. */
     public static Request<VolumeDetails> setVolume(String name) {
         return Request.of("private/grid.set_volume", VolumeDetails.class).with("name", name);
     }

@@ -1,7 +1,5 @@
 package org.calx.grid.client.internal.versions;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -16,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.calx.grid.client.Archives;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
@@ -88,6 +87,25 @@ public final class VersionWriter {
         digests.put(entry.path(), own);
     }
 
+    /** Adds again some small files of the base that stay and whose pieces are given up. Each save does a bounded part of that work. */
+    public void repack(List<FileEntry> kept, PieceReader reader) throws IOException {
+        Map<Piece, List<FileEntry>> byPiece = kept.stream()
+                .filter(entry -> entry.chunks().size() == 1 && !entries.containsKey(entry.path()))
+                .filter(entry -> !stored.containsKey(entry.chunks().getFirst().sha256()))
+                .collect(Collectors.groupingBy(
+                        entry -> entry.chunks().getFirst().piece(), LinkedHashMap::new, Collectors.toList()));
+        long leftBytes = Pieces.MAX_BYTES;
+        for (Map.Entry<Piece, List<FileEntry>> piece : byPiece.entrySet()) {
+            leftBytes -= piece.getKey().bytes();
+            if (leftBytes < 0) {
+                return;
+            }
+            for (FileEntry entry : piece.getValue()) {
+                add(entry, new ByteArrayInputStream(reader.read(entry.chunks().getFirst())), entry.bytes());
+            }
+        }
+    }
+
     private String store(byte[] chunk, boolean isOwnPiece) {
         Piece named = Piece.of(chunk);
         if (stored.containsKey(named.sha256()) || packOffsets.containsKey(named)) {
@@ -127,17 +145,6 @@ public final class VersionWriter {
                 entry.withChunks(digests.get(path).stream().map(stored::get).toList()));
         entries.replaceAll((_, entry) -> entry.resolve(entries));
         kept.forEach(entry -> entries.putIfAbsent(entry.path(), entry));
-        Map<Piece, Integer> contents = new LinkedHashMap<>();
-        InputStream manifest = new ByteArrayInputStream(Manifest.format(entries.values(), contents));
-        Piece marker = archives.put(Version.MARKER_TEXT.getBytes(UTF_8));
-        List<Piece> index = new ArrayList<>(List.of(marker));
-        while (manifest.available() > 0) {
-            index.add(archives.put(manifest.readNBytes(Pieces.MAX_BYTES)));
-        }
-        index.add(marker);
-        index.addAll(contents.keySet());
-        byte[] text = Pieces.index(index);
-        FormatException.require(text.length <= Pieces.MAX_BYTES, "a version has at most about 110,000 pieces");
-        return archives.finish(text);
+        return archives.finish(new Version(entries).write(archives::put));
     }
 }
