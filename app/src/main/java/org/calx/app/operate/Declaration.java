@@ -3,6 +3,7 @@ package org.calx.app.operate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
@@ -11,6 +12,8 @@ import org.calx.app.UserError;
 import org.calx.model.Currency;
 import org.calx.model.ProtocolVersion;
 import org.calx.operations.manual.OperatorClient;
+import org.calx.service.account.DefaultPreview;
+import org.calx.service.method.ApiJson;
 import org.calx.view.AccountView;
 import tools.jackson.databind.JsonNode;
 
@@ -39,7 +42,7 @@ record Declaration(VenueOptions venue, OperatorClient operator, int accountId) {
                 .anyMatch(each -> "occurred".equals(each.path("stage").asString()));
     }
 
-    /** Declares it, and waits for the compute market's close-out. A mistyped number must not end a sound account's deals. */
+    /** Declares it, and waits until the compute market has let its deals stand or closed them out. A mistyped number must not end a sound account's deals. */
     CompletableFuture<CommandOutcome> declare(boolean isInsolvent) {
         if (!isInsolvent && !isDeclared() && !isInDebt() && !hasFailedCreditor()) {
             throw new UserError(
@@ -104,6 +107,27 @@ record Declaration(VenueOptions venue, OperatorClient operator, int accountId) {
         return venue.service("finance", operator).isPresent()
                 ? operator.client().declareDefault(accountId, true)
                 : operator.client().settleDefault(accountId, Currency.USD, 0, true);
+    }
+
+    /** What a declaration would end and sell at today's prices; empty once it is declared. */
+    Optional<List<String>> preview() {
+        OperatorOptions.account(operator, accountId);
+        if (isDeclared()) {
+            return Optional.empty();
+        }
+        DefaultPreview grid = preview("grid", 0);
+        DefaultPreview finance = preview("finance", grid.closesOut() ? grid.costMicros() : 0);
+        boolean endsContracts = grid.closesOut() || finance.closesOut();
+        return Optional.of(Stream.concat(endsContracts ? grid.steps().stream() : Stream.of(), finance.steps().stream())
+                .toList());
+    }
+
+    private DefaultPreview preview(String service, long costMicros) {
+        return venue.service(service, operator)
+                .map(found ->
+                        found.call(DefaultPreview.METHOD, Map.of("account_id", accountId, "cost_micros", costMicros)))
+                .map(answer -> ApiJson.MAPPER.treeToValue(answer, DefaultPreview.class))
+                .orElseGet(() -> new DefaultPreview(false, 0, List.of()));
     }
 
     /** Its defaults, newest first. */

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -184,7 +186,7 @@ final class DefaultCommand implements Runnable {
 
     @Command(
             name = "declare",
-            description = "Close out a defaulter's contracts and loans, and pay all its creditors by rank.")
+            description = "Pay a defaulter's creditors by rank, and close out its deals if its cash falls short.")
     int declare(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
@@ -210,19 +212,28 @@ final class DefaultCommand implements Runnable {
                         .finish());
     }
 
-    @Command(name = "show", description = "Show an account's defaults, with each claim and what is not cash yet.")
+    @Command(name = "show", description = "Show an account's defaults and claims, and what a declaration would end and sell.")
     int show(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         try (VenueConnection connection =
                 VenueConnection.open(VenueOptions.orStandard(given).operator())) {
-            List<JsonNode> defaults =
-                    new Declaration(VenueOptions.orStandard(given), connection.operator(), account).defaults();
-            System.out.println(
-                    json
-                            ? ApiJson.MAPPER.writeValueAsString(Map.of("defaults", defaults))
-                            : PledgeCommands.describeDefaults(defaults));
+            Declaration declaration = new Declaration(VenueOptions.orStandard(given), connection.operator(), account);
+            List<JsonNode> defaults = declaration.defaults();
+            Optional<List<String>> steps = declaration.preview();
+            if (json) {
+                Map<String, Object> fields = new TreeMap<>(Map.of("defaults", defaults));
+                steps.ifPresent(found -> fields.put("declaration_would", found));
+                System.out.println(ApiJson.MAPPER.writeValueAsString(fields));
+            } else {
+                System.out.println(PledgeCommands.describeDefaults(defaults));
+                steps.ifPresent(found -> System.out.println(
+                        found.isEmpty()
+                                ? "A declaration now would pay what is overdue from cash, and end or sell nothing."
+                                : "A declaration now would use the account's cash, and then:\n  "
+                                        + String.join("\n  ", found)));
+            }
             return ExitCode.OK;
         }
     }

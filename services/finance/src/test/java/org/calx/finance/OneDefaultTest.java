@@ -156,6 +156,7 @@ class OneDefaultTest extends VenueTestBase {
 
     @Test
     void afterARiseTheMachinesRunOnAtTheIndexAndTheBuyerMayLeave() {
+        venue.drain(BORROWER, 0);
         fix(350);
         declare(BORROWER, false);
         days(1);
@@ -191,10 +192,10 @@ class OneDefaultTest extends VenueTestBase {
     }
 
     @Test
-    void aDefaultedBuyerWithoutCreditorsGetsNoGain() {
+    void aBuyerWithNothingOverdueKeepsItsContract() {
         fix(350);
         declare(CUSTOMER, false);
-        assertThat(venue.gain(CUSTOMER)).as("the first month is held").isEqualByComparingTo("-14880");
+        assertThat(contract().get("state").asString()).isEqualTo("active");
         assertThat(seenBy(BORROWER).stage()).isEqualTo(DefaultStage.ENDED);
     }
 
@@ -331,6 +332,7 @@ class OneDefaultTest extends VenueTestBase {
     @Test
     void aBuyerThatHasBoughtItsOwnRentIsBilledAllItsDamages() {
         sellRent(CUSTOMER, 100_000);
+        venue.drain(CUSTOMER, 0);
         fix(150);
         declare(CUSTOMER, false);
 
@@ -341,9 +343,9 @@ class OneDefaultTest extends VenueTestBase {
                 .isEqualByComparingTo("34400");
         long billedMicros = venue.grid.runtime.transact(sql -> sql.number("SELECT SUM(micros) FROM charge"));
         assertThat(billedMicros).isEqualTo(134_400 * Currency.MICROS);
-        assertThat(venue.gain(CUSTOMER))
-                .as("the price, the rest of the damages, and the first month")
-                .isEqualByComparingTo("-149280");
+        assertThat(venue.cash(CUSTOMER))
+                .as("its deposit of 100,800, less the rest of the damages")
+                .isEqualByComparingTo("66400");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.calx.grid.accounts;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,10 +16,12 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.CloseOut;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
+import org.calx.service.account.DefaultPreview;
+import org.calx.service.account.DefaulterFunds;
 import org.calx.service.money.journal.DealId;
 import org.calx.view.Obligations;
 
-/** Closes out the accounts whose default is declared, and returns their held cash for their creditors. */
+/** Closes out the declared defaulters whose cash does not cover their debts, and returns their held cash for their creditors. */
 public final class Defaulters {
     /** A defaulter keeps a prepaid lease that ends within this time. A longer one would keep cash from its creditors. */
     private static final long KEPT_LEASE_S = Duration.ofDays(7).toSeconds();
@@ -71,18 +74,45 @@ public final class Defaulters {
     private void advance(Account account) {
         if (account.closeOut == null) {
             grid.changed(account).closeOut = new CloseOut();
+            account.closeOut.isStanding = true;
             account.closeOut.counterparties.addAll(accountReports.counterparties(account.accountId));
-            List.copyOf(account.leases).stream().filter(this::isReleased).forEach(leases::release);
+        }
+        if (account.closeOut.isStanding && !canStand(account.accountId)) {
+            grid.changed(account).closeOut.endStanding();
         }
         escrow.fileClaims(account);
+        boolean isSettled = account.closeOut.isStanding || closeOut(account);
+        if (!account.closeOut.isDone && isSettled && !isPaying(account.accountId)) {
+            grid.changed(account).closeOut.isDone = true;
+        }
+    }
+
+    /** Whether the account's cash repays the clearing house, and then meets its margin and its contracts' calls. */
+    private boolean canStand(int accountId) {
+        DefaulterFunds funds = new DefaulterFunds(grid.runtime.venue(), accountId);
+        return funds.coversClearing()
+                && contracts.closeOuts().calledMicros(accountId) <= funds.cashMicros(grid.settings.currency());
+    }
+
+    /** Returns whether the contracts are settled. */
+    private boolean closeOut(Account account) {
         if (account.bondPendingMicros == 0 && account.bondMicros > account.bondCommittedMicros) {
             fleets.setBond(account.accountId, Amounts.decimal(account.bondCommittedMicros));
         }
-        if (!account.closeOut.isDone) {
-            if (contracts.closeOut(account.accountId) && !isPaying(account.accountId)) {
-                grid.changed(account).closeOut.isDone = true;
-            }
+        if (account.closeOut.isDone) {
+            return true;
         }
+        List.copyOf(account.leases).stream().filter(this::isReleased).forEach(leases::release);
+        return contracts.closeOut(account.accountId);
+    }
+
+    /** Says whether a declaration would close the account out here, and what a close-out would end. */
+    public DefaultPreview preview(int accountId) {
+        List<String> steps = new ArrayList<>(contracts.closeOuts().describe(accountId));
+        if (grid.accounts.get(accountId) instanceof Account account) {
+            account.leases.stream().filter(this::isReleased).forEach(lease -> steps.add("release lease " + lease.id));
+        }
+        return new DefaultPreview(!canStand(accountId), contracts.closeOuts().costMicros(accountId), steps);
     }
 
     private boolean isReleased(Lease lease) {
@@ -108,8 +138,15 @@ public final class Defaulters {
         account.defaultedS = 0;
         accountIds.remove(account.accountId);
         if (closeOut != null && !closeOut.isReported) {
-            closeOut.debtsMicros.forEach((creditorId, micros) -> escrow.journal()
-                    .collect(new DealId(GridDeals.ACCOUNT, account.accountId), account.accountId, creditorId, micros));
+            DealId deal = new DealId(GridDeals.ACCOUNT, account.accountId);
+            closeOut.debtsMicros.forEach((creditorId, micros) -> {
+                long newMicros = micros - closeOut.reportedMicros.getOrDefault(creditorId, 0L);
+                escrow.journal().collect(deal, account.accountId, creditorId, Math.max(0, newMicros));
+            });
+        }
+        if (closeOut != null && closeOut.isStanding) {
+            // The cash that let the contracts stand must meet their calls before it can be withdrawn.
+            contracts.closeOuts().running(account.accountId).forEach(each -> contracts.retry(each, account.accountId));
         }
     }
 }

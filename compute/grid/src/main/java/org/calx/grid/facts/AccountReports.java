@@ -47,7 +47,8 @@ public record AccountReports(
         query.pledges().ifPresent(this::storePledges);
         for (Owed shortfall : query.shortfalls().orElse(List.of())) {
             Account account = customers.account(shortfall.account());
-            if (account.closeOut != null && account.closeOut.shortfallMicros != shortfall.micros()) {
+            if (account.closeOut != null
+                    && (account.closeOut.isStanding || account.closeOut.shortfallMicros != shortfall.micros())) {
                 transactions.changed(account).closeOut.reportShortfall(shortfall.micros());
             }
         }

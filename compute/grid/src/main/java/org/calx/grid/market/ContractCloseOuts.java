@@ -2,6 +2,7 @@ package org.calx.grid.market;
 
 import java.util.Comparator;
 import java.util.List;
+import org.calx.annotation.Internal;
 import org.calx.grid.market.contracts.ContractNotices;
 import org.calx.grid.methods.api.ContractApi.ContractPricing;
 import org.calx.grid.methods.api.ContractApi.ContractSide;
@@ -17,7 +18,8 @@ import org.calx.grid.state.parts.ContractValues;
 import org.calx.grid.state.parts.Transactions;
 
 /** Settles the two-way contracts of an account whose default is declared. */
-record ContractCloseOuts(
+@Internal
+public record ContractCloseOuts(
         Transactions transactions,
         ContractValues contractValues,
         Table<Lease> leases,
@@ -26,13 +28,72 @@ record ContractCloseOuts(
         FirmContracts contracts,
         ContractSecurities securities,
         ContractDamages damages) {
-    /** Settles all at one price, the defaulter's losses first, so that its gains net against them. Returns false while a hold is unanswered. */
-    boolean closeOut(Account defaulter) {
-        int accountId = defaulter.accountId;
-        List<FirmContract> open = contractTable.open().stream()
+    /** The contracts that a close-out of an account would settle. */
+    public List<FirmContract> running(int accountId) {
+        return contractTable.open().stream()
                 .filter(contract -> contract.isOpen() && contract.isTwoWay && contract.hasUnpaidMonths())
                 .filter(contract -> contract.accountId == accountId
                         || contract.provider.accountId == accountId && contract.runOnS == 0)
+                .toList();
+    }
+
+    /** The account's missed instalments, and the security for which it has been called in vain. */
+    public long calledMicros(int accountId) {
+        long micros = 0;
+        for (FirmContract contract : running(accountId)) {
+            ContractValue value = contractValues.of(contract);
+            ContractSide side = contract.sideOf(accountId);
+            FirmContract.Party party = contract.party(side);
+            if (party.callDueS != 0) {
+                long securedMicros = party.securityMicros() + party.pendingMicros + value.titlesMicros(side);
+                micros += Math.max(0, value.requiredMicros(side) - securedMicros);
+            }
+            if (side == ContractSide.BUYER && contract.paymentDueS != 0 && party.pendingRentMicros == 0) {
+                micros += value.instalmentMicros(
+                        contract.months.stream().filter(Month::isUnpaid).findFirst().orElseThrow());
+            }
+        }
+        return micros;
+    }
+
+    /** The damages of a close-out now, less the account's deposits and its guarantors'. */
+    public long costMicros(int accountId) {
+        return running(accountId).stream()
+                .mapToLong(contract -> damagesMicros(contract, accountId)
+                        - contract.party(contract.sideOf(accountId)).securityMicros())
+                .sum();
+    }
+
+    private long damagesMicros(FirmContract contract, int accountId) {
+        ContractValue value = contractValues.of(contract);
+        ContractSide side = contract.sideOf(accountId);
+        return value.isPriced() ? Math.max(0, value.lossMicros(side, Month::isUnpaid)) : value.depositMicros(side);
+    }
+
+    /** Says what a close-out now would do to each contract. */
+    public List<String> describe(int accountId) {
+        return running(accountId).stream()
+                .map(contract -> (ends(contract, accountId)
+                                ? "end contract %d, with damages of %s"
+                                : keepsPrice(contract)
+                                        ? "take the deposit of contract %d, which keeps its price"
+                                        : "end the fixed price of contract %d, with damages of %s")
+                        .formatted(contract.id, Amounts.decimal(damagesMicros(contract, accountId))))
+                .toList();
+    }
+
+    private static boolean ends(FirmContract contract, int defaulterId) {
+        return contract.accountId == defaulterId || contract.cureDueS != 0;
+    }
+
+    private boolean keepsPrice(FirmContract contract) {
+        return contract.isGainForCreditors && contractValues.of(contract).riseMicros(Month::isUnpaid) < 0;
+    }
+
+    /** Settles all at one price, the defaulter's losses first, so that its gains net against them. Returns false while a hold is unanswered. */
+    boolean closeOut(Account defaulter) {
+        int accountId = defaulter.accountId;
+        List<FirmContract> open = running(accountId).stream()
                 .filter(contract -> !defaulter.closeOut.keptContractIds.contains(contract.id))
                 .sorted(Comparator.comparingLong(
                         contract -> contractValues.of(contract).riseMicros(Month::isUnpaid)
@@ -47,7 +108,7 @@ record ContractCloseOuts(
                 contracts.terminate(contract, ContractSide.BUYER, "the venue has declared the buyer's default");
             } else if (contract.cureDueS != 0) {
                 contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
-            } else if (contract.isGainForCreditors && value.riseMicros(Month::isUnpaid) < 0) {
+            } else if (keepsPrice(contract)) {
                 transactions.changed(defaulter).closeOut.keptContractIds.add(contract.id);
                 // The buyer has no loss to secure, so the deposit goes to the creditors.
                 transactions.changed(contract).provider.depositPercent = 0;

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.market.contracts.ContractDeadlines;
 import org.calx.grid.market.contracts.ContractHedges;
@@ -349,6 +350,12 @@ public final class FirmContracts {
     /** Settles the contracts of a declared defaulter. Returns false if that must be tried again. */
     public boolean closeOut(int accountId) {
         return contractCloseOuts.closeOut(grid.account(accountId));
+    }
+
+    /** What a declared default does to contracts. */
+    @Internal
+    public ContractCloseOuts closeOuts() {
+        return contractCloseOuts;
     }
 
     /** Tries a party's missed instalment and call now, instead of within the hour. */

@@ -16,6 +16,7 @@ import org.calx.grid.service.GridService;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Grid;
 import org.calx.service.ServiceMethods;
+import org.calx.service.account.DefaultPreview;
 import org.calx.service.facts.AccountFacts;
 import org.calx.service.facts.ComputeFacts.BilledHours;
 import org.calx.service.facts.ComputeFacts.HoursQuery;
@@ -52,6 +53,8 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                 (_, asked) -> grid.accounts.get(asked.accountId()) instanceof Account account
                         && account.closeOut != null
                         && account.closeOut.isDone);
+        api.unlistedMethod(
+                DefaultPreview.spec("grid"), (_, asked) -> service.defaulters.preview(asked.accountId()));
         shareFacts(api, facts);
     }
 

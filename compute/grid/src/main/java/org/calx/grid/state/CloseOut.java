@@ -27,14 +27,31 @@ public final class CloseOut {
     /** What its creditors lack, as the finance service has last reported it. */
     public long shortfallMicros;
 
-    /** Whether its contracts are settled, and that cash has moved. */
+    /** Whether its contracts and leases stand, because its cash covers what they and the clearing house need. */
+    public boolean isStanding;
+
+    /** The debts that the finance service had taken over while they stood. */
+    public Map<Integer, Long> reportedMicros = new TreeMap<>();
+
+    /** Whether its contracts stand or are settled, and that cash has moved. */
     public boolean isDone;
 
     /** Whether the finance service has taken over the debts. */
     public boolean isReported;
 
-    /** Takes the finance service's latest figure of what the creditors lack. */
+    /** Starts the close-out of deals that have stood so far. */
+    public void endStanding() {
+        if (isStanding) {
+            reportedMicros.putAll(isReported ? debtsMicros : Map.of());
+            isStanding = false;
+            isDone = false;
+            isReported = false;
+        }
+    }
+
+    /** Takes the finance service's latest figure of what the creditors lack. It reports one only in a close-out. */
     public void reportShortfall(long micros) {
+        endStanding();
         shortfallMicros = micros;
     }
 

@@ -23,7 +23,7 @@ import org.calx.service.facts.EstateFacts.AccountReport;
 import org.calx.view.AccountView;
 import org.calx.view.margin.Withdrawable;
 
-/** Takes a declared default one step further: makes loans due, turns assets into cash, pays it out, and ends the default. */
+/** Takes a declared default one step further: pays what is overdue, closes out the other deals if that fails, and ends the default. */
 public final class Estate {
     /** Starts the tag of a command about a default, which its number follows. */
     public static final String TAG = "default ";
@@ -50,7 +50,7 @@ public final class Estate {
     /** Titles go to auction only after the contracts' close-out, which lowers the sold rent on them. */
     void advance(boolean hasGrid) {
         boolean awaitsGrid = hasGrid
-                && !Commitments.of(books, open.accountId).closedOut()
+                && (!Commitments.of(books, open.accountId).closedOut() || open.isClosingOut && !open.isCloseOutShared)
                 && !(isFinishing && books.nowS > open.sinceS + RAISE_EVERY_S);
         if (awaitsGrid || creditors.hasFrozenClaim()) {
             open.waitingFor =
@@ -62,9 +62,23 @@ public final class Estate {
         creditors.loans().forEach(loan -> new Foreclosure(books).closeOut(loan, isFinishing));
         creditors.refresh();
         listAssets();
-        if (!open.isWaiting && !books.cash.isMoving(open.accountId)) {
-            step();
+        if (open.isWaiting || books.cash.isMoving(open.accountId)) {
+            return;
         }
+        if (open.isClosingOut || isCovered()) {
+            step();
+        } else if (open.raisedS == 0 && !isFinishing) {
+            // The exchange may find cash in other currencies, house subaccounts or the default fund.
+            settle(false);
+        } else {
+            open.isClosingOut = true;
+        }
+    }
+
+    /** A default that is being finished waits for no sale. */
+    private boolean isCovered() {
+        Coverage coverage = new Coverage(books, open);
+        return coverage.isCovered(0) && (!isFinishing || coverage.lackingMicros() <= 0);
     }
 
     private void step() {
@@ -83,8 +97,9 @@ public final class Estate {
                         .anyMatch(row ->
                                 row.unrecoveredMicros() > Math.max(0, Withdrawable.micros(account, row.currency())));
         long claimedMicros = creditors.secondRankMicros();
-        boolean awaitsBuyIn = !isFinishing && creditors.unitLoans().stream().anyMatch(UnitLoan::isActive);
+        boolean awaitsBuyIn = open.isClosingOut && !isFinishing && creditors.unitLoans().stream().anyMatch(UnitLoan::isActive);
         boolean areClaimsKnown = isFinishing
+                || !open.isClosingOut
                 || !awaitsBuyIn
                         && creditors.loans().stream().noneMatch(loan -> loan.isAtAuction() && !loan.isEstateSale);
         if (!owesClearing && claimedMicros == 0 && !awaitsBuyIn) {
@@ -101,11 +116,19 @@ public final class Estate {
         } else if (books.nowS >= open.raisedS + RAISE_EVERY_S) {
             settle(false);
         }
-        long lackingMicros = open.unpaidMicros()
-                - claimedMicros
-                + creditors.unsecuredMicros()
-                - Math.max(0, account.equityMicros(currency));
+        sellFreeTitles();
+    }
+
+    /** A close-out ends the positions, so their margin counts as cash in it. */
+    private void sellFreeTitles() {
+        long lackingMicros = open.isClosingOut
+                ? open.unpaidMicros()
+                        - creditors.secondRankMicros()
+                        + creditors.unsecuredMicros()
+                        - Math.max(0, account.equityMicros(currency))
+                : new Coverage(books, open).lackingMicros();
         if (lackingMicros > 0
+                && open.unpaidMicros() > 0
                 && open.raisedS != 0
                 && !isFinishing
                 && creditors.loans().stream().noneMatch(Facility::isAtAuction)) {

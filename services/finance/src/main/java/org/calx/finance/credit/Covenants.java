@@ -217,13 +217,14 @@ public record Covenants(Books books, Facility loan) {
 
     /** The discounted cash of the working GPUs' remaining life at the venue's forward prices, less prior claims; empty if no month is listed. */
     public Optional<Double> collateralValue() {
-        return value(new Titles(books).securingGpus(loan));
+        return value(new Titles(books).pledgedTo(loan));
     }
 
-    /** The same for this many GPUs. */
-    Optional<Double> value(long gpus) {
-        return incomeValue(gpus)
-                .map(value -> Math.max(0, value - (double) new PriorClaims(books, loan).micros() / Currency.MICROS));
+    /** The same for some of its titles. */
+    Optional<Double> value(List<Title> titles) {
+        return incomeValue(new Titles(books).securingGpus(titles))
+                .map(value ->
+                        Math.max(0, value - (double) new PriorClaims(books, loan, titles).micros() / Currency.MICROS));
     }
 
     /** Why the loan leaves no room for a sale of its GPUs' rent; empty if it does. */

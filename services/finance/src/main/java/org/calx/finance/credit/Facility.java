@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.LoanTerms;
@@ -35,7 +36,7 @@ public final class Facility extends Document {
     /** The firm contract whose damages it stands by to pay; 0 for an ordinary loan. */
     public long contractId;
 
-    /** Whether a declared default makes it due, and what its auction leaves unpaid is a claim in that. Loans of earlier releases have no such term. */
+    /** Whether a declared default can make it due, and what its auction leaves unpaid is a claim in that. Loans of earlier releases have no such term. */
     public boolean hasCrossDefault;
 
     /** Whether its titles are sold, and the rest of the debt waits in the borrower's declared default. */
@@ -96,6 +97,14 @@ public final class Facility extends Document {
 
     /** The number of {@link #months} when its reserve was last checked for a surplus. */
     public int reserveCheckedMonths;
+
+    /** What the running round of its auction offers; null without one, or if an earlier release began it. */
+    @Internal
+    public Lot lot;
+
+    /** The rounds that have ended without a bid since the last sale. */
+    @Internal
+    public int unsoldRounds;
 
     public long auctionEndsS;
     public long minBidMicros;

@@ -261,7 +261,7 @@ public record Loans(Books books) {
                 loan.auctionEndsS,
                 Money.decimal(loan.nextBidMicros()),
                 Optional.of(loan.bid.micros()).filter(micros -> micros > 0).map(Money::decimal));
-        List<Title> titles = new Titles(books).pledgedTo(loan);
+        List<Title> titles = new Titles(books).shown(loan);
         return new LoanView(
                 id,
                 loan.state,
@@ -269,7 +269,7 @@ public record Loans(Books books) {
                 loan.otherSide(),
                 Optional.of(loan.poolId).filter(pool -> pool != 0),
                 loan.terms,
-                loan.gpus,
+                loan.isAtAuction() ? titles.stream().mapToInt(Title::gpus).sum() : loan.gpus,
                 titles.stream()
                         .filter(title -> title.workingGpus() > 0)
                         .map(title -> title.grade)
@@ -279,7 +279,7 @@ public record Loans(Books books) {
                 titles.stream().anyMatch(title -> title.simulated),
                 Optional.of(loan)
                         .filter(Facility::isOpen)
-                        .flatMap(_ -> new Covenants(books, loan).collateralValue())
+                        .flatMap(_ -> new Covenants(books, loan).value(titles))
                         .map(Money::estimate),
                 Money.decimal(loan.undrawn.micros()),
                 loan.term.view(),

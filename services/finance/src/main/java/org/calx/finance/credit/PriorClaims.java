@@ -23,12 +23,17 @@ import org.calx.service.facts.EstateFacts.PledgeLimit;
 import org.calx.service.facts.FloorPrices;
 
 /** The claims that lower the value of a loan's GPUs: sold rent, and cheap hours. A later one may take only what the loan does not need. */
-record PriorClaims(Books books, Facility loan) {
+record PriorClaims(Books books, Facility loan, List<Title> titles) {
     /** A limit is rounded down to this, so that the compute market need not store a new one every few seconds. */
     private static final long LIMIT_STEP_MICROS = 100_000_000;
 
     /** Stands in for a covenant's limit of zero. */
     private static final BigDecimal MIN_LTV = new BigDecimal("0.01");
+
+    /** The claims on all of a loan's titles. */
+    PriorClaims(Books books, Facility loan) {
+        this(books, loan, new Titles(books).pledgedTo(loan));
+    }
 
     long micros() {
         return soldMicros()
@@ -36,7 +41,6 @@ record PriorClaims(Books books, Facility loan) {
     }
 
     private long soldMicros() {
-        List<Title> titles = new Titles(books).pledgedTo(loan);
         return books.open(Receivable.class).stream()
                 .filter(sale -> sale.state == DealState.ACTIVE && (sale.followsGpus || loan.hasCrossDefault))
                 .mapToLong(sale -> sale.microsOn(titles))
@@ -44,8 +48,7 @@ record PriorClaims(Books books, Facility loan) {
     }
 
     List<String> uuids() {
-        return new Titles(books)
-                .pledgedTo(loan).stream().flatMap(title -> title.uuids.stream()).toList();
+        return titles.stream().flatMap(title -> title.uuids.stream()).toList();
     }
 
     /** What booked hours on the loan's GPUs earn less than the income value assumes. */
@@ -134,7 +137,7 @@ record PriorClaims(Books books, Facility loan) {
 
     /** The loan must stay covered, and within its loan-to-value covenants. A request is tested again when it is funded and drawn. */
     Optional<String> objectionTo(Receivable sale) {
-        long soldMicros = sale.microsOn(new Titles(books).pledgedTo(loan));
+        long soldMicros = sale.microsOn(titles);
         if (soldMicros == 0 || loan.state == LoanState.REQUESTED) {
             return Optional.empty();
         }

@@ -74,7 +74,7 @@ public record Titles(Books books) {
     /** The account's titles, or those behind a loan that it can see. */
     public List<Title> visible(int accountId, MachinesOf which) {
         return which.loanId()
-                .map(id -> pledgedTo(visibleLoan(accountId, id)))
+                .map(id -> shown(visibleLoan(accountId, id)))
                 .orElseGet(() -> books.owned(Title.class, accountId));
     }
 
@@ -105,18 +105,19 @@ public record Titles(Books books) {
 
     /** The pledged GPUs that have a value for the lender: those that can earn, less those that the consortium's ledger refuses. */
     long securingGpus(Facility loan) {
+        return securingGpus(pledgedTo(loan));
+    }
+
+    long securingGpus(List<Title> titles) {
         Liens liens = new Liens(books);
-        return pledgedTo(loan).stream()
+        return titles.stream()
                 .mapToLong(title -> Math.max(0, title.workingGpus() - liens.refusedGpus(title)))
                 .sum();
     }
 
-    /** The pledged GPUs that an auction can give a clear title to, whether they work or not. */
-    long sellableGpus(Facility loan) {
-        return loan.gpus
-                - pledgedTo(loan).stream()
-                        .mapToLong(new Liens(books)::refusedGpus)
-                        .sum();
+    /** The titles that a loan shows: those that are for sale during an auction, and otherwise all that secure it. */
+    List<Title> shown(Facility loan) {
+        return loan.isAtAuction() && loan.lot != null ? loan.lot.titles(books) : pledgedTo(loan);
     }
 
     /** Gives an unpledged title to another account. A repeat of its last transfer changes nothing. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.calx.finance.claims.standing.Commitments;
+import org.calx.finance.claims.standing.DefaultCase;
 import org.calx.finance.claims.standing.Standing;
 import org.calx.finance.credit.ContractPledges;
 import org.calx.finance.credit.Covenants;
@@ -37,6 +38,9 @@ public final class LeaseLink {
     private CompletableFuture<Optional<Revenues>> call;
     private long nextCallS;
 
+    /** The accounts whose close-out the call in flight asks for. */
+    private List<Owed> askedCloseOuts = List.of();
+
     public LeaseLink(LinkHost service, FactClient<RevenueQuery, Revenues> grid) {
         this.service = service;
         this.grid = grid;
@@ -51,7 +55,9 @@ public final class LeaseLink {
     public int doWork() {
         if (call == null && (service.realS() >= nextCallS || DueWork.isPrompted())) {
             nextCallS = service.realS() + INTERVAL_S;
-            call = grid.read(service.transact(LeaseLink::question), service.realNs());
+            RevenueQuery question = service.transact(LeaseLink::question);
+            askedCloseOuts = question.estates().flatMap(EstateQuery::shortfalls).orElse(List.of());
+            call = grid.read(question, service.realNs());
         }
         if (call == null || !call.isDone()) {
             return 0;
@@ -69,6 +75,8 @@ public final class LeaseLink {
                 report.sales().forEach(new Receivables(books)::update);
                 Commitments.replace(books, report.accounts())
                         .forEach((accountId, added) -> testLoans(books, accountId, added));
+                askedCloseOuts.forEach(asked -> DefaultCase.of(books, asked.account())
+                        .ifPresent(open -> open.isCloseOutShared = open.isClosingOut));
             });
             answer.readings().forEach(reading -> books.get(Swap.class, reading.id()).meteredGpuS = reading.gpuS());
             answer.claims().ifPresent(claims -> claims.forEach(new ContractPledges(books)::settle));
@@ -133,10 +141,12 @@ public final class LeaseLink {
                 .toList();
     }
 
+    /** A row makes the compute market close the account out. */
     private static List<Owed> shortfalls(Books books) {
         return books.venue.obligations().declaredDefaults().stream()
                 .map(declared -> declared.accountId())
                 .distinct()
+                .filter(accountId -> Standing.isClosingOut(books, accountId))
                 .map(accountId -> new Owed(accountId, Standing.defaultMicros(books, accountId)))
                 .toList();
     }

@@ -1,8 +1,10 @@
 package org.calx.finance.methods;
 
+import org.calx.finance.claims.Coverage;
 import org.calx.finance.service.FinanceService;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
+import org.calx.service.account.DefaultPreview;
 import org.calx.service.method.ServiceApi;
 
 /** Lists the groups of the service's methods. */
@@ -17,6 +19,8 @@ public final class FinanceMethods {
         new UnitLoanMethods(methods).declare();
         new CurrencyMethods(methods).declare();
         new ClaimMethods(methods).declare();
+        api.unlistedMethod(
+                DefaultPreview.spec("finance"), (_, asked) -> service.transact(books -> Coverage.preview(books, asked)));
         new LeaseMethods(service, methods).declare();
         new LedgerMethods(service, methods).declare();
     }

@@ -40,6 +40,12 @@ public final class DefaultCase extends Document {
     /** Whether the exchange has yet to answer a command. */
     public boolean isWaiting;
 
+    /** Whether the defaulter cannot pay what is overdue, so that all its deals are closed out. */
+    public boolean isClosingOut;
+
+    /** Whether the compute market's last report was made after it had learnt that. */
+    public boolean isCloseOutShared;
+
     /** One creditor's claim. */
     public static final class Debt {
         public ClaimKind kind;

@@ -55,7 +55,7 @@ public record LoanMarks(Books books) {
             if (isInDefault(loan.counterparty)) {
                 new UnitLoans(books).recall(loan.counterparty, loan.id);
             }
-            if (loan.buyInS == 0 && Standing.isDeclared(books, loan.accountId)) {
+            if (loan.buyInS == 0 && Standing.isClosingOut(books, loan.accountId)) {
                 loan.buyInS = books.nowS;
             }
         }

@@ -18,10 +18,13 @@ record EstateDesk(World world, Board board) {
     private static final long PATIENCE_S = Duration.ofDays(2).toSeconds();
 
     /** The finance service takes one step a minute. */
-    private static final Duration PAYOUT = Duration.ofMinutes(8);
+    private static final Duration PAYOUT = Duration.ofMinutes(12);
 
     /** The checks that follow must not read the books while the services move a defaulter's cash and file the claims. */
     static final Duration CLOSE_OUT = Duration.ofSeconds(72);
+
+    /** The finance service first looks for cash, and only then asks for a close-out. */
+    private static final Duration DECISION = CLOSE_OUT.plusMinutes(4);
 
     private List<JsonNode> defaults(Customer customer, Object... stages) {
         return rows(rows(Finance.read(customer, "get_defaults"), "account_id", customer.accountId()), "stage", stages);
@@ -32,9 +35,7 @@ record EstateDesk(World world, Board board) {
             checkNotified(customer, open);
             if (is(open, "stage", "occurred")
                     && sum(rows(open.get("claims"), "rank", 2), "unpaid").signum() > 0) {
-                world.operate("default", "declare", "--account", customer.accountId());
-                endPositions(customer);
-                world.venue().runFor(CLOSE_OUT);
+                declare(customer, open);
             } else if (is(open, "stage", "declared")
                     && !isLastDay
                     && world.now().getEpochSecond() > open.get("since_s").asLong() + PATIENCE_S) {
@@ -42,6 +43,36 @@ record EstateDesk(World world, Board board) {
             }
         }
         defaults(customer, "ended").forEach(this::checkRank);
+    }
+
+    /** Deals must stand if the operator was shown that, or if the cash plainly pays all that is overdue. */
+    private void declare(Customer defaulter, JsonNode open) {
+        int id = defaulter.accountId();
+        List<JsonNode> loans = activeLoans(defaulter);
+        boolean hasCash = defaulter.money("available_withdrawal_funds").compareTo(sum(open.get("claims"), "unpaid")) >= 0
+                && PriceSetters.contracts(defaulter).isEmpty()
+                && loans.stream().allMatch(loan -> rows(loan.get("covenants"), "state", "breached", "uncured")
+                        .isEmpty());
+        boolean mustStand = Board.positions(defaulter).isEmpty()
+                && (hasCash
+                        || world.operate("default", "show", "--account", id).out().contains("end or sell nothing"));
+        world.operate("default", "declare", "--account", id);
+        endPositions(defaulter);
+        world.venue().runFor(DECISION);
+        List<JsonNode> called = rows(Finance.read(defaulter, "get_loans"), "state", "defaulted").stream()
+                .filter(loan -> !rows(loans, "id", loan.get("id")).isEmpty())
+                .toList();
+        if (mustStand && !called.isEmpty()) {
+            world.violate(
+                    Promise.NOBODY_PAYS_FOR_ANOTHER,
+                    "default-takes-too-much",
+                    "%s could pay what was overdue, but its default has made these loans due: %s"
+                            .formatted(defaulter, called));
+        }
+    }
+
+    private static List<JsonNode> activeLoans(Customer borrower) {
+        return rows(rows(Finance.read(borrower, "get_loans"), "borrower", borrower.accountId()), "state", "active");
     }
 
     private void endPositions(Customer defaulter) {
@@ -56,8 +87,7 @@ record EstateDesk(World world, Board board) {
     }
 
     private void checkNotified(Customer defaulter, JsonNode open) {
-        for (JsonNode loan : rows(
-                rows(Finance.read(defaulter, "get_loans"), "borrower", defaulter.accountId()), "state", "active")) {
+        for (JsonNode loan : activeLoans(defaulter)) {
             world.customer(whole(loan, "lender"))
                     .filter(lender -> !loan.hasNonNull("pool_id")
                             && rows(Finance.read(lender, "get_defaults"), "id", open.get("id"))

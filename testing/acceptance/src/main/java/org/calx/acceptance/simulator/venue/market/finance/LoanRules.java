@@ -190,10 +190,7 @@ final class LoanRules extends DealRules {
         if (loan.is("state", "active") && stored.is("state", "defaulted", "repaid")) {
             debt.accelerate(commit.nowS());
         }
-        if (stored.flag("is_collateral_sold") || stored.is("state", "foreclosed")) {
-            debt.payFrom("bid");
-            legs.pay(LOAN_PAYMENT, loan, "bid", loan.pot("bid"), Long.MAX_VALUE, loan.owner());
-        }
+        new AuctionRules(commit, debt).settle();
         if (stored.is("state", "foreclosed")) {
             for (Doc claim : debt.claims()) {
                 claim.add("written_off", claim.get("outstanding"));
