@@ -86,6 +86,7 @@ export function LoanPage({ id }: { id: number }) {
           <Schedule schedule={payoff?.schedule ?? []} />
         </Stack>
         <Stack>
+          <Valuation id={id} />
           <Terms loan={found} />
           <LienPanel loanId={id} />
           <PledgedLeases id={id} mayPledge={found.borrower === me && (state === 'requested' || state === 'active')} />
@@ -242,6 +243,33 @@ function Schedule({ schedule }: Pick<Payoff, 'schedule'>) {
         />
       </div>
     </>
+  );
+}
+
+interface LoanValuation {
+  indices: { index: string; traded: boolean; price?: number }[];
+  cover?: number;
+  stressed_cover?: number;
+}
+
+function Valuation({ id }: { id: number }) {
+  const { t, money, percent } = useFinance();
+  const found = usePolled<LoanValuation>('private/finance.get_valuation', { id }, HISTORY_PAUSE_MS).value;
+  if (!found?.indices.length) {
+    return null;
+  }
+  const indices = found.indices.map(({ index, price }) => (price === undefined ? index : `${index} ${money(price)}`));
+  return (
+    <Panel title={t.valuation}>
+      <Facts
+        items={[
+          [t.valuingIndices, indices.join(', ')],
+          [t.collateralCover, found.cover !== undefined && percent(found.cover)],
+          [t.stressedCover, found.stressed_cover !== undefined && percent(found.stressed_cover)],
+        ]}
+      />
+      {!found.indices.some(({ traded }) => traded) && <p>{t.listPricesOnly}</p>}
+    </Panel>
   );
 }
 

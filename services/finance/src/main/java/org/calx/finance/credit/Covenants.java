@@ -234,13 +234,19 @@ public record Covenants(Books books, Facility loan) {
 
     /** The value before prior claims. */
     Optional<Double> incomeValue(long gpus) {
+        return incomeValue(gpus, 1);
+    }
+
+    /** The same if rents were this share of today's. */
+    Optional<Double> incomeValue(long gpus, double stressShare) {
+        double share = books.settings.soldShare() * new Valuation(books, loan).rentShare() * stressShare;
         double monthsLeft = loan.terms.lifeMonths() - (loan.fundedS == 0 ? 0 : (books.nowS - loan.fundedS) / MONTH_S);
         Settings settings = books.settings;
         double cost = loan.terms.runningCost().doubleValue();
         return loan.market(books).flatMap(Market::curve).map(curve -> {
             double value = 0;
             for (int month = 1; month - 1 < monthsLeft; month++) {
-                double margin = Math.max(0, settings.soldShare() * curve.inMonth(month) - cost);
+                double margin = Math.max(0, share * curve.inMonth(month) - cost);
                 value += margin
                         * Math.min(1, monthsLeft - month + 1)
                         * Math.exp(-settings.discountRate() * (month - 0.5) / 12);

@@ -30,6 +30,10 @@ public final class Facility extends Document {
     /** The code of the product whose index values its GPUs for its whole life; null while its model has none. */
     public String product;
 
+    /** The codes of the products on traded rents whose index values its GPUs whenever it is lower. They are fixed at its request. */
+    @Internal
+    public List<String> tradedProducts = List.of();
+
     /** The pool that gets its payments; 0 for none. */
     public long poolId;
 

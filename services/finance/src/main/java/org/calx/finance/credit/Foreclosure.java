@@ -233,6 +233,7 @@ public record Foreclosure(Books books) {
         sale.fundedS = books.nowS;
         sale.accruedToS = books.nowS;
         sale.terms = ContractPledges.terms(title.model, title.gpus(), BigDecimal.ONE);
+        new Valuation(books, sale).nameTradedProducts();
         return sale;
     }
 

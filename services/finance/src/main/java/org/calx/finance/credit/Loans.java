@@ -62,6 +62,7 @@ public record Loans(Books books) {
         Facility loan = new Facility();
         loan.terms = terms;
         loan.nameProduct(books);
+        new Valuation(books, loan).nameTradedProducts();
         loan.hasCrossDefault = true;
         loan.counterparty = request.lender().orElse(0);
         terms.covenants().forEach(_ -> loan.checks.add(new Facility.Check()));

@@ -74,11 +74,12 @@ record PriorClaims(Books books, Facility loan, List<Title> titles) {
     }
 
     private Optional<FloorPrices> floor() {
+        double share = books.settings.soldShare() * new Valuation(books, loan).rentShare();
         return loan.market(books)
                 .flatMap(Market::curve)
                 .map(curve -> new FloorPrices(IntStream.rangeClosed(1, FloorPrices.MONTHS)
                         .mapToObj(month ->
-                                Math.round(books.settings.soldShare() * curve.inMonth(month) * Currency.MICROS))
+                                Math.round(share * curve.inMonth(month) * Currency.MICROS))
                         .toList()));
     }
 

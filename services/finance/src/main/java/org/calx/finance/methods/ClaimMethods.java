@@ -3,6 +3,7 @@ package org.calx.finance.methods;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import org.calx.finance.api.Common.Id;
 import org.calx.finance.api.Common.OfAccount;
 import org.calx.finance.claims.ClaimRegister;
 import org.calx.finance.claims.Defaults;
@@ -12,6 +13,9 @@ import org.calx.finance.claims.standing.ClaimsApi.DefaultStage;
 import org.calx.finance.claims.standing.ClaimsApi.DefaultView;
 import org.calx.finance.claims.standing.ClaimsApi.EstateClaim;
 import org.calx.finance.claims.standing.ClaimsApi.RegisteredClaim;
+import org.calx.finance.credit.Valuation;
+import org.calx.finance.credit.Valuation.LoanValuation;
+import org.calx.finance.credit.Valuation.ValuingIndex;
 import org.calx.service.method.Access;
 
 /** The methods of the register of claims, and of defaults. */
@@ -39,6 +43,16 @@ record ClaimMethods(Methods methods) {
                         Optional.empty()),
                 (books, account, which) ->
                         ClaimRegister.of(books, account, which).list());
+        methods.query(
+                Access.READ,
+                "get_valuation",
+                "Returns the indices that value a loan's collateral, and its cover today and at rents a third lower.",
+                new Id(1),
+                new LoanValuation(
+                        List.of(new ValuingIndex("H100", false, Optional.of(Examples.number("2.50")))),
+                        Optional.of(Examples.number("2.0000")),
+                        Optional.of(Examples.number("1.0500"))),
+                (books, account, loan) -> Valuation.of(books, account, loan.id()));
         DefaultView example = new DefaultView(
                 1,
                 12,
