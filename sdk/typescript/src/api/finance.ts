@@ -31,6 +31,7 @@ export type LedgerRecord = { id: number; status: "waiting" | "recorded" | "title
 export type LoanDay = { time_s: number; debt: Decimal; collateral_value?: Decimal; ltv?: Decimal };
 export type LoanLien = { lien?: LedgerRecord };
 export type LoanTerms = { model: string; gpus: number; commitment: Decimal; rate: Decimal; months: number; running_cost: Decimal; life_months?: number; draw_days?: number; reserve_months?: number; sweep_share?: Decimal; grace_days?: number; hedge_lots?: number; hedge_line?: Decimal; covenants: Array<Covenant> };
+export type LoanValuation = { indices: Array<ValuingIndex>; cover?: Decimal; stressed_cover?: Decimal };
 export type LoanView = { id: number; state: "requested" | "active" | "defaulted" | "repaid" | "foreclosed" | "cancelled"; borrower: number; lender?: number; pool_id?: number; terms: LoanTerms; gpus: number; grades: Array<string>; simulated: boolean; collateral_value?: Decimal; undrawn: Decimal; loan: ClaimView; line: ClaimView; instalment: Decimal; next_due_s?: number; reserve: Decimal; swept: Decimal; covenants: Array<CovenantView>; auction?: AuctionView };
 export type MachineView = { title_id: number; gpus: number; working_gpus: number; state: "working" | "ungraded" | "down" | "missing"; grade: string; grade_measured_s?: number; grade_expires_s: number };
 export type Movement = { id: number; purpose: "funding" | "draw" | "collection" | "cure" | "prepayment" | "interest" | "principal" | "hedge_line" | "bid" | "receivable_price" | "receivable_payment" | "premium" | "collateral" | "claim" | "units" | "creation" | "redemption" | "fee" | "distribution" | "return" | "unit_bid" | "swap" | "estate" | "unit_collateral" | "lending_fee" | "passed_on" | "buy_in"; document_id: number; from_account: number; to_account?: number; amount: Decimal; time_s: number; state: "sent" | "done" | "rejected"; reason?: string };
@@ -57,6 +58,7 @@ export type SwapView = { id: number; state: "pending" | "offered" | "active" | "
 export type TitleView = { title_id: number; model: string; gpus: number; grade: string; uuids: Array<string>; simulated: boolean; loan_id?: number; from_account?: number; reference?: string };
 export type Tranche = { share: Decimal; rate: Decimal };
 export type UnitLoanView = { id: number; state: "offered" | "pending" | "active" | "owing" | "returned" | "bought_in" | "written_off" | "cancelled"; symbol: string; lender: number; borrower?: number; units: number; rate: Decimal; price: Decimal; collateral: Decimal; shortfall: Decimal; recalled: boolean; due_s?: number; fees: Decimal; passed_on: Decimal; bought_units: number; cash_units: number };
+export type ValuingIndex = { index: string; traded: boolean; price?: Decimal };
 export type Methods = {
   /** Returns what an account needs to grant the service an allowance. */ 'public/finance.get_info': { params: Record<string, never>; result: Info };
   /** Lists the account's latest 200 holds and payments, with the exchange's answers. */ 'private/finance.get_movements': { params: { before_id?: number }; result: Array<Movement> };
@@ -119,6 +121,7 @@ export type Methods = {
   /** Buys from a quote: both currencies move, or neither. */ 'private/finance.buy_currency': { params: { request_id: string; quote_id: number; amount: Decimal | number }; result: CurrencyDeal };
   /** Lists the account's latest exchanges of currencies, newest first. */ 'private/finance.get_currency_deals': { params: Record<string, never>; result: Array<CurrencyDeal> };
   /** Lists every claim on some GPUs, their hours and their rent, by rank. */ 'private/finance.get_claims': { params: { loan_id?: number; receivable_id?: number; pool_id?: number; title_id?: number }; result: Array<RegisteredClaim> };
+  /** Returns the indices that value a loan's collateral, and its cover today and at rents a third lower. */ 'private/finance.get_valuation': { params: { id: number }; result: LoanValuation };
   /** Lists the latest defaults of the account and of its debtors, with all claims in them. */ 'private/finance.get_defaults': { params: Record<string, never>; result: Array<DefaultView> };
   /** Lists an account's defaults, newest first. */ 'private/finance.get_account_defaults': { params: { account_id: number }; result: Array<DefaultView> };
   /** Prices a lease's next rent. */ 'private/finance.quote_lease_receivable': { params: { lease: SignedLease; face: Decimal | number }; result: ReceivableQuote };

@@ -41,6 +41,7 @@ LedgerRecord = TypedDict("LedgerRecord", {"id": "int", "status": "str", "venue":
 LoanDay = TypedDict("LoanDay", {"time_s": "int", "debt": "Decimal", "collateral_value": NotRequired["Decimal"], "ltv": NotRequired["Decimal"]})
 LoanLien = TypedDict("LoanLien", {"lien": NotRequired["LedgerRecord"]})
 LoanTerms = TypedDict("LoanTerms", {"model": "str", "gpus": "int", "commitment": "Decimal", "rate": "Decimal", "months": "int", "running_cost": "Decimal", "life_months": NotRequired["int"], "draw_days": NotRequired["int"], "reserve_months": NotRequired["int"], "sweep_share": NotRequired["Decimal"], "grace_days": NotRequired["int"], "hedge_lots": NotRequired["int"], "hedge_line": NotRequired["Decimal"], "covenants": "list[Covenant]"})
+LoanValuation = TypedDict("LoanValuation", {"indices": "list[ValuingIndex]", "cover": NotRequired["Decimal"], "stressed_cover": NotRequired["Decimal"]})
 LoanView = TypedDict("LoanView", {"id": "int", "state": "str", "borrower": "int", "lender": NotRequired["int"], "pool_id": NotRequired["int"], "terms": "LoanTerms", "gpus": "int", "grades": "list[str]", "simulated": "bool", "collateral_value": NotRequired["Decimal"], "undrawn": "Decimal", "loan": "ClaimView", "line": "ClaimView", "instalment": "Decimal", "next_due_s": NotRequired["int"], "reserve": "Decimal", "swept": "Decimal", "covenants": "list[CovenantView]", "auction": NotRequired["AuctionView"]})
 MachineView = TypedDict("MachineView", {"title_id": "int", "gpus": "int", "working_gpus": "int", "state": "str", "grade": "str", "grade_measured_s": NotRequired["int"], "grade_expires_s": "int"})
 Movement = TypedDict("Movement", {"id": "int", "purpose": "str", "document_id": "int", "from_account": "int", "to_account": NotRequired["int"], "amount": "Decimal", "time_s": "int", "state": "str", "reason": NotRequired["str"]})
@@ -67,6 +68,7 @@ SwapView = TypedDict("SwapView", {"id": "int", "state": "str", "holder": "int", 
 TitleView = TypedDict("TitleView", {"title_id": "int", "model": "str", "gpus": "int", "grade": "str", "uuids": "list[str]", "simulated": "bool", "loan_id": NotRequired["int"], "from_account": NotRequired["int"], "reference": NotRequired["str"]})
 Tranche = TypedDict("Tranche", {"share": "Decimal", "rate": "Decimal"})
 UnitLoanView = TypedDict("UnitLoanView", {"id": "int", "state": "str", "symbol": "str", "lender": "int", "borrower": NotRequired["int"], "units": "int", "rate": "Decimal", "price": "Decimal", "collateral": "Decimal", "shortfall": "Decimal", "recalled": "bool", "due_s": NotRequired["int"], "fees": "Decimal", "passed_on": "Decimal", "bought_units": "int", "cash_units": "int"})
+ValuingIndex = TypedDict("ValuingIndex", {"index": "str", "traded": "bool", "price": NotRequired["Decimal"]})
 
 def get_info() -> Request[Info]: "Returns what an account needs to grant the service an allowance."; return Request("public/finance.get_info", locals())
 def get_movements(*, before_id: int | None = None) -> Request[list[Movement]]: "Lists the account's latest 200 holds and payments, with the exchange's answers."; return Request("private/finance.get_movements", locals())
@@ -128,6 +130,7 @@ def get_currency_quotes() -> Request[list[CurrencyQuote]]: "Lists the firm quote
 def buy_currency(*, request_id: str, quote_id: int, amount: Price) -> Request[CurrencyDeal]: "Buys from a quote: both currencies move, or neither."; return Request("private/finance.buy_currency", locals())
 def get_currency_deals() -> Request[list[CurrencyDeal]]: "Lists the account's latest exchanges of currencies, newest first."; return Request("private/finance.get_currency_deals", locals())
 def get_claims(*, loan_id: int | None = None, receivable_id: int | None = None, pool_id: int | None = None, title_id: int | None = None) -> Request[list[RegisteredClaim]]: "Lists every claim on some GPUs, their hours and their rent, by rank."; return Request("private/finance.get_claims", locals())
+def get_valuation(*, id: int) -> Request[LoanValuation]: "Returns the indices that value a loan's collateral, and its cover today and at rents a third lower."; return Request("private/finance.get_valuation", locals())
 def get_defaults() -> Request[list[DefaultView]]: "Lists the latest defaults of the account and of its debtors, with all claims in them."; return Request("private/finance.get_defaults", locals())
 def quote_lease_receivable(*, lease: Mapping[str, Any], face: Price) -> Request[ReceivableQuote]: "Prices a lease's next rent."; return Request("private/finance.quote_lease_receivable", locals())
 def get_lease_receivables() -> Request[list[LeaseReceivableView]]: "Lists the account's sales and purchases of rent, and those on offer."; return Request("private/finance.get_lease_receivables", locals())

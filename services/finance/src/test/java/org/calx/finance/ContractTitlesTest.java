@@ -117,7 +117,7 @@ class ContractTitlesTest extends VenueTestBase {
         assertThat(venue.loan(1).state()).isEqualTo(LoanState.DEFAULTED);
         venue.finance.restart();
         venue.minute();
-        venue.act(INVESTOR, "bid", "'id': 1, 'amount': 100000");
+        venue.act(INVESTOR, "bid", "'id': 1, 'amount': 125000");
         venue.pass(Duration.ofDays(8));
         contract();
 
@@ -125,7 +125,7 @@ class ContractTitlesTest extends VenueTestBase {
         assertThat(venue.gain(CUSTOMER).doubleValue()).isCloseTo(140_352, within(0.01));
         assertThat(venue.cash(BORROWER).doubleValue())
                 .as("its held cash and the bid, less the damages")
-                .isCloseTo(DEPOSIT + 140_352 - 120_000 + 100_000 - 140_352, within(10.0));
+                .isCloseTo(DEPOSIT + 140_352 - 120_000 + 125_000 - 140_352, within(10.0));
     }
 
     @Test

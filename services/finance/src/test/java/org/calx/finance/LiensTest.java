@@ -211,7 +211,7 @@ class LiensTest extends VenueTestBase {
 
         venue.drain(BORROWER, 0);
         venue.months(1);
-        venue.act(INVESTOR, "bid", "'id': 1, 'amount': 1100");
+        venue.act(INVESTOR, "bid", "'id': 1, 'amount': 120000");
         venue.pass(Duration.ofDays(7));
         sync();
         assertThat(liens()).isEmpty();

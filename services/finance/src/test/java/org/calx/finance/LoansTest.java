@@ -113,10 +113,11 @@ class LoansTest extends VenueTestBase {
         BigDecimal minimum = venue.loan(id).auction().orElseThrow().minBid();
         venue.pass(Duration.ofDays(7));
         assertThat(venue.loan(id).auction().orElseThrow().minBid().doubleValue())
-                .isCloseTo(minimum.doubleValue() / 2, within(0.01));
-        venue.act(CUSTOMER, "bid", "'id': 1, 'amount': 55000");
-        assertThatThrownBy(() -> venue.act(INVESTOR, "bid", "'id': 1, 'amount': 55000"))
-                .hasMessageContaining("55550.00");
+                .as("half, of GPUs that have aged a week of their four years")
+                .isCloseTo(minimum.doubleValue() / 2, within(minimum.doubleValue() / 2 / 208));
+        venue.act(CUSTOMER, "bid", "'id': 1, 'amount': 59000");
+        assertThatThrownBy(() -> venue.act(INVESTOR, "bid", "'id': 1, 'amount': 59000"))
+                .hasMessageContaining("59590.00");
         venue.act(INVESTOR, "bid", "'id': 1, 'amount': 60000");
         venue.pass(Duration.ofDays(7));
         assertThat(venue.loan(id).state()).isEqualTo(LoanState.FORECLOSED);

@@ -86,11 +86,16 @@ class LostDealsTest extends VenueTestBase {
         venue.minute();
         if (hasDefaulted) {
             venue.done(venue.operator.declareDefault(BORROWER, false));
+            // The borrower now lacks margin, so its loan does not stand.
+            venue.done(venue.operator.setMark(Venue.MARCH, 3_200_000));
         }
         turnBack();
         assertThat(venue.loan(id).state()).as("a frozen loan").isEqualTo(LoanState.ACTIVE);
 
         decideAll("book");
+        for (int round = 0; round < 4; round++) {
+            venue.minute();
+        }
 
         assertThat(venue.loan(id).line().drawn())
                 .as("20 lots of 730 hours at 0.30")

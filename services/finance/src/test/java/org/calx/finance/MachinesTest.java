@@ -164,14 +164,14 @@ class MachinesTest extends VenueTestBase {
         venue.lend("'grace_days': 0, 'commitment': 1000");
         venue.drain(BORROWER, 0);
         venue.months(1);
-        venue.act(INVESTOR, "bid", "'id': 1, 'amount': 1100");
+        venue.act(INVESTOR, "bid", "'id': 1, 'amount': 120000");
         venue.pass(Duration.ofDays(7));
         BigDecimal surplus = venue.cash(BORROWER);
         venue.finance.restart();
         rent(10);
         run(13);
 
-        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("-900");
+        assertThat(venue.gain(INVESTOR)).isEqualByComparingTo("-119800");
         assertThat(venue.cash(BORROWER)).isEqualByComparingTo(surplus);
         assertThatThrownBy(this::register).hasMessageContaining("belong to other accounts");
     }

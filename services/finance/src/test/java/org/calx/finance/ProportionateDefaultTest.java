@@ -68,8 +68,7 @@ class ProportionateDefaultTest extends VenueTestBase {
         venue.order(BORROWER, FEBRUARY, Side.SELL, 250, 82);
         venue.drain(BORROWER, 46_000 + pendingWithdrawal);
         if (pendingWithdrawal > 0) {
-            venue.done(venue.operator.requestWithdrawal(
-                    BORROWER, Currency.USD, pendingWithdrawal * Currency.MICROS, "bank"));
+            venue.requestWithdrawal(BORROWER, pendingWithdrawal);
         }
         fix(350);
         venue.done(venue.operator.tearUp(BORROWER, FEBRUARY));
@@ -132,7 +131,7 @@ class ProportionateDefaultTest extends VenueTestBase {
     @Test
     void withoutCashTheOperatorIsShownTheCloseOutThatFollows() {
         letTwoNodes();
-        venue.lend("'gpus': 32, 'commitment': 400000");
+        venue.lend("'gpus': 32, 'commitment': 200000");
         loseOnTheHedge(0);
         JsonNode grid = preview("grid", 0);
         assertThat(grid.get("closes_out").asBoolean()).isTrue();

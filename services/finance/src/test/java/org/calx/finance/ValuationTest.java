@@ -105,6 +105,6 @@ class ValuationTest extends VenueTestBase {
         assertThat(shown.get("cover").asDouble()).isCloseTo(value(id) / 100_000, within(1e-3));
         assertThat(shown.get("stressed_cover").asDouble()).isCloseTo(value(id) / 150_000, within(1e-3));
         venue.act(LENDER, "fund_loan", "'id': " + id);
-        assertThatThrownBy(() -> valuation(INVESTOR, id)).hasMessageContaining("loan");
+        assertThatThrownBy(() -> valuation(INVESTOR, id)).hasMessageContaining("deal_not_found");
     }
 }

@@ -209,6 +209,10 @@ final class Venue implements AutoCloseable {
         done(gateway, gateway.setAllowance(account, FINANCE, amount * Currency.MICROS, currency));
     }
 
+    void requestWithdrawal(int account, long amount) {
+        done(gateway, gateway.requestWithdrawal(account, Currency.USD, amount * Currency.MICROS, "bank"));
+    }
+
     void allowGrid(int account) {
         done(gateway, gateway.setAllowance(account, GRID, DEPOSIT * Currency.MICROS, Currency.USD));
     }
