@@ -212,7 +212,9 @@ final class DefaultCommand implements Runnable {
                         .finish());
     }
 
-    @Command(name = "show", description = "Show an account's defaults and claims, and what a declaration would end and sell.")
+    @Command(
+            name = "show",
+            description = "Show an account's defaults and claims, and what a declaration would end and sell.")
     int show(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,

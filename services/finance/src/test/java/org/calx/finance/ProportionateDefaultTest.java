@@ -144,7 +144,9 @@ class ProportionateDefaultTest extends VenueTestBase {
         assertThat(contract().at("/months/11/price").decimalValue()).isEqualByComparingTo("3.50");
         assertThat(venue.loan(1).gpus()).isLessThan(32);
         assertThat(finance.get("steps").toString())
-                .contains("make loan 1 due", "up to %d of its 32 GPUs".formatted(venue.loan(1).gpus()));
+                .contains(
+                        "make loan 1 due",
+                        "up to %d of its 32 GPUs".formatted(venue.loan(1).gpus()));
     }
 
     @Test
@@ -155,7 +157,10 @@ class ProportionateDefaultTest extends VenueTestBase {
         LoanView sale = venue.loan(2);
         assertThat(sale.gpus()).isEqualTo(8);
 
-        venue.act(INVESTOR, "bid", "'id': 2, 'amount': " + sale.auction().orElseThrow().minBid());
+        venue.act(
+                INVESTOR,
+                "bid",
+                "'id': 2, 'amount': " + sale.auction().orElseThrow().minBid());
         venue.pass(Duration.ofDays(7));
         minutes(4);
 
@@ -192,7 +197,9 @@ class ProportionateDefaultTest extends VenueTestBase {
         venue.drain(BORROWER, 0);
         venue.months(1);
         LoanView lot = venue.loan(1);
-        assertThat(lot.gpus()).as("half a node's value is between 100,000 and 200,000").isEqualTo(16);
+        assertThat(lot.gpus())
+                .as("half a node's value is between 100,000 and 200,000")
+                .isEqualTo(16);
         assertThat(lot.auction().orElseThrow().minBid().doubleValue())
                 .isCloseTo(lot.collateralValue().orElseThrow().doubleValue() / 2, within(1.0));
 

@@ -49,8 +49,10 @@ public record ContractCloseOuts(
                 micros += Math.max(0, value.requiredMicros(side) - securedMicros);
             }
             if (side == ContractSide.BUYER && contract.paymentDueS != 0 && party.pendingRentMicros == 0) {
-                micros += value.instalmentMicros(
-                        contract.months.stream().filter(Month::isUnpaid).findFirst().orElseThrow());
+                micros += value.instalmentMicros(contract.months.stream()
+                        .filter(Month::isUnpaid)
+                        .findFirst()
+                        .orElseThrow());
             }
         }
         return micros;

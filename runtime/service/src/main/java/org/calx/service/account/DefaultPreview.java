@@ -17,7 +17,8 @@ public record DefaultPreview(
         @Field("The damages that a close-out here would cost, less the deposits that it would free.")
         long costMicros,
 
-        @Field("What it would end or sell. The compute market lists all that a close-out ends, since another service can cause one.")
+        @Field(
+                "What it would end or sell. The compute market lists all that a close-out ends, since another service can cause one.")
         List<String> steps) {
 
     /** The name of the operators' method in each service. */
@@ -37,5 +38,7 @@ public record DefaultPreview(
     /** The method's parameters. */
     public record Query(
             @Field("The account.") int accountId,
-            @Field("The cost of a close-out in another service.") long costMicros) {}
+
+            @Field("The cost of a close-out in another service.")
+            long costMicros) {}
 }

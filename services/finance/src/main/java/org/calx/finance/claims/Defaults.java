@@ -167,7 +167,8 @@ public record Defaults(Books books) {
 
     private Optional<String> remedy(DefaultCase open) {
         if (!Standing.isDeclared(books, open.accountId)) {
-            return Optional.of("Unless it pays: calx clearing default show --account %1$d says what would be ended and sold by calx clearing default declare --account %1$d")
+            return Optional.of(
+                            "Unless it pays: calx clearing default show --account %1$d says what would be ended and sold by calx clearing default declare --account %1$d")
                     .filter(_ -> open.isUnpaid && open.stage == DefaultStage.OCCURRED);
         }
         if (open.awaitsPositions && open.unpaidMicros() > 0 && !open.isWaiting) {

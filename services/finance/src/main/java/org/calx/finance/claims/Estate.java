@@ -97,7 +97,9 @@ public final class Estate {
                         .anyMatch(row ->
                                 row.unrecoveredMicros() > Math.max(0, Withdrawable.micros(account, row.currency())));
         long claimedMicros = creditors.secondRankMicros();
-        boolean awaitsBuyIn = open.isClosingOut && !isFinishing && creditors.unitLoans().stream().anyMatch(UnitLoan::isActive);
+        boolean awaitsBuyIn = open.isClosingOut
+                && !isFinishing
+                && creditors.unitLoans().stream().anyMatch(UnitLoan::isActive);
         boolean areClaimsKnown = isFinishing
                 || !open.isClosingOut
                 || !awaitsBuyIn

@@ -78,8 +78,7 @@ record PriorClaims(Books books, Facility loan, List<Title> titles) {
         return loan.market(books)
                 .flatMap(Market::curve)
                 .map(curve -> new FloorPrices(IntStream.rangeClosed(1, FloorPrices.MONTHS)
-                        .mapToObj(month ->
-                                Math.round(share * curve.inMonth(month) * Currency.MICROS))
+                        .mapToObj(month -> Math.round(share * curve.inMonth(month) * Currency.MICROS))
                         .toList()));
     }
 

@@ -84,9 +84,8 @@ public record Valuation(Books books, Facility loan) {
 
     /** The lowest of the loan's indices over that of its own product, by which that product's curve is scaled; at most 1. */
     double rentShare() {
-        long lowestMicros = markets()
-                .flatMap(market -> market.indexMicros().stream())
-                .reduce(Long.MAX_VALUE, Math::min);
+        long lowestMicros =
+                markets().flatMap(market -> market.indexMicros().stream()).reduce(Long.MAX_VALUE, Math::min);
         return loan.market(books)
                 .flatMap(Market::indexMicros)
                 .filter(ownMicros -> ownMicros > lowestMicros)

@@ -20,7 +20,8 @@ public final class FinanceMethods {
         new CurrencyMethods(methods).declare();
         new ClaimMethods(methods).declare();
         api.unlistedMethod(
-                DefaultPreview.spec("finance"), (_, asked) -> service.transact(books -> Coverage.preview(books, asked)));
+                DefaultPreview.spec("finance"),
+                (_, asked) -> service.transact(books -> Coverage.preview(books, asked)));
         new LeaseMethods(service, methods).declare();
         new LedgerMethods(service, methods).declare();
     }

@@ -95,8 +95,9 @@ final class DefaultWatch {
         if (!isDeclared
                 && venue.venue().protocolVersion() >= ProtocolVersion.KEPT_PROMISES.number()
                 && venue.obligations().holds(account.accountId).stream().anyMatch(hold -> hold.heldMicros() > 0)) {
-            steps.add("calx clearing default show --account %1$d, to see what would be ended and sold; then calx clearing default declare --account %1$d"
-                    .formatted(account.accountId));
+            steps.add(
+                    "calx clearing default show --account %1$d, to see what would be ended and sold; then calx clearing default declare --account %1$d"
+                            .formatted(account.accountId));
         }
         if (missingMicros > 0) {
             steps.add("to spare the winners' gains, calx clearing default set-capital --amount %s --currency %s"

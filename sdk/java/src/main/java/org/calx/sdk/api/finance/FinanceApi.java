@@ -31,12 +31,17 @@ public final class FinanceApi {
 
     /** Creates a title for each graded node that has none, and lists the account's titles. */
     public static Request<List<TitleView>> registerTitles(String statement, String signature) {
-        return Request.of("private/finance.register_titles", new TypeReference<List<TitleView>>() {}).with("statement", statement).with("signature", signature);
+        return Request.of("private/finance.register_titles", new TypeReference<List<TitleView>>() {})
+                .with("statement", statement)
+                .with("signature", signature);
     }
 
     /** Gives an unpledged title to another account. Optional: request_id. */
     public static Request<TitleView> transferTitle(long titleId, long toAccount, String reference) {
-        return Request.of("private/finance.transfer_title", TitleView.class).with("title_id", titleId).with("to_account", toAccount).with("reference", reference);
+        return Request.of("private/finance.transfer_title", TitleView.class)
+                .with("title_id", titleId)
+                .with("to_account", toAccount)
+                .with("reference", reference);
     }
 
     /** Lists how many GPUs of the account's titles, or of a loan's collateral, have proved their identity. Optional: loan_id. */
@@ -56,42 +61,61 @@ public final class FinanceApi {
 
     /** Pledges GPUs and offers a loan's terms to lenders. Optional: lender. */
     public static Request<LoanView> requestLoan(String requestId, LoanTerms terms) {
-        return Request.of("private/finance.request_loan", LoanView.class).with("request_id", requestId).with("terms", terms);
+        return Request.of("private/finance.request_loan", LoanView.class)
+                .with("request_id", requestId)
+                .with("terms", terms);
     }
 
     /** Withdraws a request, or gives up what is undrawn. */
     public static Request<LoanView> cancelLoan(String requestId, long id) {
-        return Request.of("private/finance.cancel_loan", LoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_loan", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Accepts a request, and holds its commitment and hedge line. */
     public static Request<LoanView> fundLoan(String requestId, long id) {
-        return Request.of("private/finance.fund_loan", LoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.fund_loan", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Draws part of a loan. */
     public static Request<LoanView> draw(String requestId, long id, BigDecimal amount) {
-        return Request.of("private/finance.draw", LoanView.class).with("request_id", requestId).with("id", id).with("amount", amount);
+        return Request.of("private/finance.draw", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("amount", amount);
     }
 
     /** Pays cash into the reserve to cure a covenant. */
     public static Request<LoanView> cure(String requestId, long id, BigDecimal amount) {
-        return Request.of("private/finance.cure", LoanView.class).with("request_id", requestId).with("id", id).with("amount", amount);
+        return Request.of("private/finance.cure", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("amount", amount);
     }
 
     /** Excuses a loan's breaches until its next monthly test. */
     public static Request<LoanView> waive(String requestId, long id) {
-        return Request.of("private/finance.waive", LoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.waive", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Repays a whole loan, with interest up to now. */
     public static Request<LoanView> prepay(String requestId, long id) {
-        return Request.of("private/finance.prepay", LoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.prepay", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Bids for the collateral of a loan in default. */
     public static Request<LoanView> bid(String requestId, long id, BigDecimal amount) {
-        return Request.of("private/finance.bid", LoanView.class).with("request_id", requestId).with("id", id).with("amount", amount);
+        return Request.of("private/finance.bid", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("amount", amount);
     }
 
     /** Returns what it takes to repay a loan now, and its remaining instalments. */
@@ -101,17 +125,23 @@ public final class FinanceApi {
 
     /** Lists a loan's loan-to-value on each day since its first draw, and now. */
     public static Request<List<LoanDay>> getLoanHistory(long id) {
-        return Request.of("private/finance.get_loan_history", new TypeReference<List<LoanDay>>() {}).with("id", id);
+        return Request.of("private/finance.get_loan_history", new TypeReference<List<LoanDay>>() {})
+                .with("id", id);
     }
 
     /** Repays part of a loan: arrears first, then principal with its interest up to now. */
     public static Request<LoanView> repay(String requestId, long id, BigDecimal amount) {
-        return Request.of("private/finance.repay", LoanView.class).with("request_id", requestId).with("id", id).with("amount", amount);
+        return Request.of("private/finance.repay", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("amount", amount);
     }
 
     /** Prices a delivery's next payments by the buyer's rating and the provider's record. */
     public static Request<ReceivableQuote> quoteReceivable(long deliveryId, BigDecimal face) {
-        return Request.of("private/finance.quote_receivable", ReceivableQuote.class).with("delivery_id", deliveryId).with("face", face);
+        return Request.of("private/finance.quote_receivable", ReceivableQuote.class)
+                .with("delivery_id", deliveryId)
+                .with("face", face);
     }
 
     /** Lists the account's receivables and those on offer. */
@@ -121,17 +151,23 @@ public final class FinanceApi {
 
     /** Offers a delivery's next payments to investors. Optional: price. */
     public static Request<ReceivableView> offerReceivable(String requestId, ReceivableTerms terms) {
-        return Request.of("private/finance.offer_receivable", ReceivableView.class).with("request_id", requestId).with("terms", terms);
+        return Request.of("private/finance.offer_receivable", ReceivableView.class)
+                .with("request_id", requestId)
+                .with("terms", terms);
     }
 
     /** Withdraws the offer of a receivable. */
     public static Request<ReceivableView> cancelReceivable(String requestId, long id) {
-        return Request.of("private/finance.cancel_receivable", ReceivableView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_receivable", ReceivableView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Buys a receivable at its price. */
     public static Request<ReceivableView> buyReceivable(String requestId, long id) {
-        return Request.of("private/finance.buy_receivable", ReceivableView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.buy_receivable", ReceivableView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Prices supply cover or a residual-value put. Optional: supply, put. */
@@ -146,17 +182,24 @@ public final class FinanceApi {
 
     /** Holds a premium and offers it to insurers. */
     public static Request<PolicyView> requestPolicy(String requestId, PolicyTerms terms, BigDecimal premium) {
-        return Request.of("private/finance.request_policy", PolicyView.class).with("request_id", requestId).with("terms", terms).with("premium", premium);
+        return Request.of("private/finance.request_policy", PolicyView.class)
+                .with("request_id", requestId)
+                .with("terms", terms)
+                .with("premium", premium);
     }
 
     /** Withdraws a request for insurance. */
     public static Request<PolicyView> cancelPolicy(String requestId, long id) {
-        return Request.of("private/finance.cancel_policy", PolicyView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_policy", PolicyView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Writes a policy, and holds its highest possible payout. */
     public static Request<PolicyView> underwrite(String requestId, long id) {
-        return Request.of("private/finance.underwrite", PolicyView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.underwrite", PolicyView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Lists the running pools and the account's ended ones, each with its latest report. */
@@ -166,12 +209,16 @@ public final class FinanceApi {
 
     /** Lists all investor reports of a pool, oldest first. */
     public static Request<List<PoolReport>> getPoolReports(long id) {
-        return Request.of("private/finance.get_pool_reports", new TypeReference<List<PoolReport>>() {}).with("id", id);
+        return Request.of("private/finance.get_pool_reports", new TypeReference<List<PoolReport>>() {})
+                .with("id", id);
     }
 
     /** Moves loans into a pool, and gives the caller the units of its tranches. */
     public static Request<PoolView> createPool(String requestId, List<Long> loanIds, PoolTerms terms) {
-        return Request.of("private/finance.create_pool", PoolView.class).with("request_id", requestId).with("loan_ids", loanIds).with("terms", terms);
+        return Request.of("private/finance.create_pool", PoolView.class)
+                .with("request_id", requestId)
+                .with("loan_ids", loanIds)
+                .with("terms", terms);
     }
 
     /** Lists the funds with their NAV, futures and tracking difference. */
@@ -186,12 +233,18 @@ public final class FinanceApi {
 
     /** Buys new units of a fund at the next settlement's NAV, corrected by the result of the trades for them. */
     public static Request<FundView> createUnits(String requestId, String symbol, BigDecimal amount) {
-        return Request.of("private/finance.create_units", FundView.class).with("request_id", requestId).with("symbol", symbol).with("amount", amount);
+        return Request.of("private/finance.create_units", FundView.class)
+                .with("request_id", requestId)
+                .with("symbol", symbol)
+                .with("amount", amount);
     }
 
     /** Redeems units of a fund at the next settlement's NAV, corrected by the result of the trades for them. */
     public static Request<FundView> redeemUnits(String requestId, String symbol, long units) {
-        return Request.of("private/finance.redeem_units", FundView.class).with("request_id", requestId).with("symbol", symbol).with("units", units);
+        return Request.of("private/finance.redeem_units", FundView.class)
+                .with("request_id", requestId)
+                .with("symbol", symbol)
+                .with("units", units);
     }
 
     /** Lists the account's units of funds and tranches. */
@@ -206,17 +259,26 @@ public final class FinanceApi {
 
     /** Offers units at a fixed price, until their next NAV or payment date. */
     public static Request<OfferView> offerUnits(String requestId, String symbol, long units, BigDecimal price) {
-        return Request.of("private/finance.offer_units", OfferView.class).with("request_id", requestId).with("symbol", symbol).with("units", units).with("price", price);
+        return Request.of("private/finance.offer_units", OfferView.class)
+                .with("request_id", requestId)
+                .with("symbol", symbol)
+                .with("units", units)
+                .with("price", price);
     }
 
     /** Withdraws an offer of units. */
     public static Request<OfferView> cancelOffer(String requestId, long id) {
-        return Request.of("private/finance.cancel_offer", OfferView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_offer", OfferView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Buys offered units against cash. */
     public static Request<OfferView> buyUnits(String requestId, long id, long units) {
-        return Request.of("private/finance.buy_units", OfferView.class).with("request_id", requestId).with("id", id).with("units", units);
+        return Request.of("private/finance.buy_units", OfferView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("units", units);
     }
 
     /** Lists the bids for units. */
@@ -226,22 +288,32 @@ public final class FinanceApi {
 
     /** Bids for units at a fixed price, until their next NAV or payment date, and holds the cash. */
     public static Request<BidView> bidUnits(String requestId, String symbol, long units, BigDecimal price) {
-        return Request.of("private/finance.bid_units", BidView.class).with("request_id", requestId).with("symbol", symbol).with("units", units).with("price", price);
+        return Request.of("private/finance.bid_units", BidView.class)
+                .with("request_id", requestId)
+                .with("symbol", symbol)
+                .with("units", units)
+                .with("price", price);
     }
 
     /** Withdraws a bid for units. */
     public static Request<BidView> cancelBid(String requestId, long id) {
-        return Request.of("private/finance.cancel_bid", BidView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_bid", BidView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Sells units to a bid. */
     public static Request<BidView> sellUnits(String requestId, long id, long units) {
-        return Request.of("private/finance.sell_units", BidView.class).with("request_id", requestId).with("id", id).with("units", units);
+        return Request.of("private/finance.sell_units", BidView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("units", units);
     }
 
     /** Lists what an account owns, owes or is owed in this service. */
     public static Request<List<String>> getInterests(long accountId) {
-        return Request.of("private/finance.get_interests", new TypeReference<List<String>>() {}).with("account_id", accountId);
+        return Request.of("private/finance.get_interests", new TypeReference<List<String>>() {})
+                .with("account_id", accountId);
     }
 
     /** Lists the units that can be borrowed, and the account's loans of units. */
@@ -251,47 +323,73 @@ public final class FinanceApi {
 
     /** Offers units for loan against cash collateral. Optional: premium. */
     public static Request<UnitLoanView> lendUnits(String requestId, String symbol, long units, BigDecimal rate) {
-        return Request.of("private/finance.lend_units", UnitLoanView.class).with("request_id", requestId).with("symbol", symbol).with("units", units).with("rate", rate);
+        return Request.of("private/finance.lend_units", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("symbol", symbol)
+                .with("units", units)
+                .with("rate", rate);
     }
 
     /** Withdraws an offer to lend units. */
     public static Request<UnitLoanView> cancelLending(String requestId, long id) {
-        return Request.of("private/finance.cancel_lending", UnitLoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_lending", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Borrows offered units in a new loan, and holds its collateral. Optional: max_collateral. */
     public static Request<UnitLoanView> borrowUnits(String requestId, long id, long units) {
-        return Request.of("private/finance.borrow_units", UnitLoanView.class).with("request_id", requestId).with("id", id).with("units", units);
+        return Request.of("private/finance.borrow_units", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("units", units);
     }
 
     /** Pays the shortfall of a loan of units now. */
     public static Request<UnitLoanView> coverUnitLoan(String requestId, long id) {
-        return Request.of("private/finance.cover_unit_loan", UnitLoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cover_unit_loan", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Returns borrowed units against their collateral. */
     public static Request<UnitLoanView> returnUnits(String requestId, long id, long units) {
-        return Request.of("private/finance.return_units", UnitLoanView.class).with("request_id", requestId).with("id", id).with("units", units);
+        return Request.of("private/finance.return_units", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("units", units);
     }
 
     /** Gives the borrower three weekdays to return the units, after which they are bought in. */
     public static Request<UnitLoanView> recallUnits(String requestId, long id) {
-        return Request.of("private/finance.recall_units", UnitLoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.recall_units", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Ends the caller's borrowing with its free units, and buys the others with the collateral. */
     public static Request<UnitLoanView> buyInUnits(String requestId, long id) {
-        return Request.of("private/finance.buy_in_units", UnitLoanView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.buy_in_units", UnitLoanView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Offers a currency for another at a firm rate. Optional: valid_s. */
-    public static Request<CurrencyQuote> quoteCurrency(String requestId, String currency, BigDecimal amount, String priceCurrency, BigDecimal rate) {
-        return Request.of("private/finance.quote_currency", CurrencyQuote.class).with("request_id", requestId).with("currency", currency).with("amount", amount).with("price_currency", priceCurrency).with("rate", rate);
+    public static Request<CurrencyQuote> quoteCurrency(
+            String requestId, String currency, BigDecimal amount, String priceCurrency, BigDecimal rate) {
+        return Request.of("private/finance.quote_currency", CurrencyQuote.class)
+                .with("request_id", requestId)
+                .with("currency", currency)
+                .with("amount", amount)
+                .with("price_currency", priceCurrency)
+                .with("rate", rate);
     }
 
     /** Ends a quote, and returns what is left of its amount. */
     public static Request<CurrencyQuote> cancelCurrencyQuote(String requestId, long id) {
-        return Request.of("private/finance.cancel_currency_quote", CurrencyQuote.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_currency_quote", CurrencyQuote.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Lists the firm quotes, best rate first, and the account's latest own. */
@@ -301,7 +399,10 @@ public final class FinanceApi {
 
     /** Buys from a quote: both currencies move, or neither. */
     public static Request<CurrencyDeal> buyCurrency(String requestId, long quoteId, BigDecimal amount) {
-        return Request.of("private/finance.buy_currency", CurrencyDeal.class).with("request_id", requestId).with("quote_id", quoteId).with("amount", amount);
+        return Request.of("private/finance.buy_currency", CurrencyDeal.class)
+                .with("request_id", requestId)
+                .with("quote_id", quoteId)
+                .with("amount", amount);
     }
 
     /** Lists the account's latest exchanges of currencies, newest first. */
@@ -326,12 +427,15 @@ public final class FinanceApi {
 
     /** Lists an account's defaults, newest first. */
     public static Request<List<DefaultView>> getAccountDefaults(long accountId) {
-        return Request.of("private/finance.get_account_defaults", new TypeReference<List<DefaultView>>() {}).with("account_id", accountId);
+        return Request.of("private/finance.get_account_defaults", new TypeReference<List<DefaultView>>() {})
+                .with("account_id", accountId);
     }
 
     /** Prices a lease's next rent. */
     public static Request<ReceivableQuote> quoteLeaseReceivable(SignedLease lease, BigDecimal face) {
-        return Request.of("private/finance.quote_lease_receivable", ReceivableQuote.class).with("lease", lease).with("face", face);
+        return Request.of("private/finance.quote_lease_receivable", ReceivableQuote.class)
+                .with("lease", lease)
+                .with("face", face);
     }
 
     /** Lists the account's sales and purchases of rent, and those on offer. */
@@ -341,17 +445,23 @@ public final class FinanceApi {
 
     /** Offers a lease's next rent to investors. Optional: price. */
     public static Request<LeaseReceivableView> offerLeaseReceivable(String requestId, LeaseReceivableTerms terms) {
-        return Request.of("private/finance.offer_lease_receivable", LeaseReceivableView.class).with("request_id", requestId).with("terms", terms);
+        return Request.of("private/finance.offer_lease_receivable", LeaseReceivableView.class)
+                .with("request_id", requestId)
+                .with("terms", terms);
     }
 
     /** Withdraws an offer of rent. */
     public static Request<LeaseReceivableView> cancelLeaseReceivable(String requestId, long id) {
-        return Request.of("private/finance.cancel_lease_receivable", LeaseReceivableView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_lease_receivable", LeaseReceivableView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Buys offered rent at its price. */
     public static Request<LeaseReceivableView> buyLeaseReceivable(String requestId, long id) {
-        return Request.of("private/finance.buy_lease_receivable", LeaseReceivableView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.buy_lease_receivable", LeaseReceivableView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Lists the account's swaps on metered hours, and those on offer. */
@@ -361,27 +471,41 @@ public final class FinanceApi {
 
     /** Offers a swap on the caller's metered hours, and holds its highest possible loss. */
     public static Request<SwapView> requestSwap(String requestId, SwapTerms terms) {
-        return Request.of("private/finance.request_swap", SwapView.class).with("request_id", requestId).with("terms", terms);
+        return Request.of("private/finance.request_swap", SwapView.class)
+                .with("request_id", requestId)
+                .with("terms", terms);
     }
 
     /** Withdraws a swap that nobody has accepted. */
     public static Request<SwapView> cancelSwap(String requestId, long id) {
-        return Request.of("private/finance.cancel_swap", SwapView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.cancel_swap", SwapView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Takes the other side of a swap, and holds its highest possible loss. */
     public static Request<SwapView> acceptSwap(String requestId, long id) {
-        return Request.of("private/finance.accept_swap", SwapView.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.accept_swap", SwapView.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Offers titles to the other party of a firm contract, as security in place of cash. */
-    public static Request<ContractTitles> pledgeTitles(String requestId, SignedContract contract, String model, long gpus, BigDecimal amount) {
-        return Request.of("private/finance.pledge_titles", ContractTitles.class).with("request_id", requestId).with("contract", contract).with("model", model).with("gpus", gpus).with("amount", amount);
+    public static Request<ContractTitles> pledgeTitles(
+            String requestId, SignedContract contract, String model, long gpus, BigDecimal amount) {
+        return Request.of("private/finance.pledge_titles", ContractTitles.class)
+                .with("request_id", requestId)
+                .with("contract", contract)
+                .with("model", model)
+                .with("gpus", gpus)
+                .with("amount", amount);
     }
 
     /** Accepts the other party's titles as security, until their firm contract ends. */
     public static Request<ContractTitles> acceptTitles(String requestId, long id) {
-        return Request.of("private/finance.accept_titles", ContractTitles.class).with("request_id", requestId).with("id", id);
+        return Request.of("private/finance.accept_titles", ContractTitles.class)
+                .with("request_id", requestId)
+                .with("id", id);
     }
 
     /** Lists the titles that are offered or accepted under the account's firm contracts. */
@@ -391,12 +515,16 @@ public final class FinanceApi {
 
     /** Pledges a lease for a loan, until that is closed. */
     public static Request<LoanView> pledgeLease(String requestId, long id, SignedLease lease) {
-        return Request.of("private/finance.pledge_lease", LoanView.class).with("request_id", requestId).with("id", id).with("lease", lease);
+        return Request.of("private/finance.pledge_lease", LoanView.class)
+                .with("request_id", requestId)
+                .with("id", id)
+                .with("lease", lease);
     }
 
     /** Lists the leases that are pledged for a loan. */
     public static Request<List<ContractView>> getPledgedLeases(long id) {
-        return Request.of("private/finance.get_pledged_leases", new TypeReference<List<ContractView>>() {}).with("id", id);
+        return Request.of("private/finance.get_pledged_leases", new TypeReference<List<ContractView>>() {})
+                .with("id", id);
     }
 
     /** Returns whether the consortium's ledger has a loan's lien. */
@@ -421,7 +549,9 @@ public final class FinanceApi {
 
     /** Books, reverses or dismisses an open item. Optional: account_id, reason. */
     public static Request<OpenItemView> decideOpenItem(long itemId, String decision) {
-        return Request.of("private/finance.decide_open_item", OpenItemView.class).with("item_id", itemId).with("decision", decision);
+        return Request.of("private/finance.decide_open_item", OpenItemView.class)
+                .with("item_id", itemId)
+                .with("decision", decision);
     }
 
     /** Lists the entries of a deal that move your money, with your side of each. Optional: number, before_id, count. */

@@ -75,7 +75,9 @@ public final class Standing {
 
     /** Whether its declared default ends all its deals. Until then those that are not in default themselves stand. */
     public static boolean isClosingOut(Books books, int accountId) {
-        return DefaultCase.of(books, accountId).filter(open -> open.isClosingOut).isPresent();
+        return DefaultCase.of(books, accountId)
+                .filter(open -> open.isClosingOut)
+                .isPresent();
     }
 
     /** Whether it has defaulted on a loan, on sold rent or on damages, and has not paid since. */

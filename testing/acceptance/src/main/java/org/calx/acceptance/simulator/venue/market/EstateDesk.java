@@ -49,13 +49,16 @@ record EstateDesk(World world, Board board) {
     private void declare(Customer defaulter, JsonNode open) {
         int id = defaulter.accountId();
         List<JsonNode> loans = activeLoans(defaulter);
-        boolean hasCash = defaulter.money("available_withdrawal_funds").compareTo(sum(open.get("claims"), "unpaid")) >= 0
-                && PriceSetters.contracts(defaulter).isEmpty()
-                && loans.stream().allMatch(loan -> rows(loan.get("covenants"), "state", "breached", "uncured")
-                        .isEmpty());
+        boolean hasCash =
+                defaulter.money("available_withdrawal_funds").compareTo(sum(open.get("claims"), "unpaid")) >= 0
+                        && PriceSetters.contracts(defaulter).isEmpty()
+                        && loans.stream().allMatch(loan -> rows(loan.get("covenants"), "state", "breached", "uncured")
+                                .isEmpty());
         boolean mustStand = Board.positions(defaulter).isEmpty()
                 && (hasCash
-                        || world.operate("default", "show", "--account", id).out().contains("end or sell nothing"));
+                        || world.operate("default", "show", "--account", id)
+                                .out()
+                                .contains("end or sell nothing"));
         world.operate("default", "declare", "--account", id);
         endPositions(defaulter);
         world.venue().runFor(DECISION);
