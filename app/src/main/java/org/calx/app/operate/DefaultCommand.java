@@ -14,6 +14,7 @@ import org.calx.model.ClearingBounds;
 import org.calx.model.Currency;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.method.ApiJson;
+import org.calx.view.Detail;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -220,7 +221,7 @@ final class DefaultCommand implements Runnable {
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         try (VenueConnection connection =
-                VenueConnection.open(VenueOptions.orStandard(given).operator())) {
+                VenueConnection.open(VenueOptions.orStandard(given).operator(), Detail.ACCOUNTS)) {
             Declaration declaration = new Declaration(VenueOptions.orStandard(given), connection.operator(), account);
             List<JsonNode> defaults = declaration.defaults();
             Optional<List<String>> steps = declaration.preview();

@@ -45,6 +45,7 @@ class DeclaredDefaultTest {
             assertThat(provider.customer.money("secured_gain")).isPositive();
             int id = provider.customer.accountId;
             assertThat(venue.status().out()).contains("default declare --account " + id);
+            assertThat(venue.operator.run("default", "show", "--account", id)).contains("A declaration now would");
             assertThat(lender.api.call("private/home.get_notifications", "").toString())
                     .contains("occurred");
             venue.operator.run("close-out", "tear-up", "--account", id, "--instrument", venue.future);
