@@ -68,7 +68,8 @@ class ProportionateDefaultTest extends VenueTestBase {
         venue.order(BORROWER, FEBRUARY, Side.SELL, 250, 82);
         venue.drain(BORROWER, 46_000 + pendingWithdrawal);
         if (pendingWithdrawal > 0) {
-            venue.requestWithdrawal(BORROWER, pendingWithdrawal);
+            long micros = pendingWithdrawal * Currency.MICROS;
+            Venue.done(venue.gateway, venue.gateway.requestWithdrawal(BORROWER, Currency.USD, micros, "bank"));
         }
         fix(350);
         venue.done(venue.operator.tearUp(BORROWER, FEBRUARY));

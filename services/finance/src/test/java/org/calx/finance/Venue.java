@@ -91,7 +91,7 @@ final class Venue implements AutoCloseable {
     HostedService consortium;
 
     final HostedService grid;
-    private final ExchangeClient gateway = clocked.exchange.client(GATEWAY, 1);
+    final ExchangeClient gateway = clocked.exchange.client(GATEWAY, 1);
     private final EventFeed feed = clocked.exchange.feed(0);
     private int requests;
 
@@ -186,7 +186,7 @@ final class Venue implements AutoCloseable {
         done(operator, command);
     }
 
-    private static void done(ExchangeClient client, CompletableFuture<CommandOutcome> command) {
+    static void done(ExchangeClient client, CompletableFuture<CommandOutcome> command) {
         while (!command.isDone()) {
             client.poll();
         }
@@ -207,10 +207,6 @@ final class Venue implements AutoCloseable {
 
     void allow(int account, long amount, Currency currency) {
         done(gateway, gateway.setAllowance(account, FINANCE, amount * Currency.MICROS, currency));
-    }
-
-    void requestWithdrawal(int account, long amount) {
-        done(gateway, gateway.requestWithdrawal(account, Currency.USD, amount * Currency.MICROS, "bank"));
     }
 
     void allowGrid(int account) {
