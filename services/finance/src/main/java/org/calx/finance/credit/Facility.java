@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.finance.api.Lending.CovenantState;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.api.Lending.LoanTerms;
@@ -29,13 +30,17 @@ public final class Facility extends Document {
     /** The code of the product whose index values its GPUs for its whole life; null while its model has none. */
     public String product;
 
+    /** The codes of the products on traded rents whose index values its GPUs whenever it is lower. They are fixed at its request. */
+    @Internal
+    public List<String> tradedProducts = List.of();
+
     /** The pool that gets its payments; 0 for none. */
     public long poolId;
 
     /** The firm contract whose damages it stands by to pay; 0 for an ordinary loan. */
     public long contractId;
 
-    /** Whether a declared default makes it due, and what its auction leaves unpaid is a claim in that. Loans of earlier releases have no such term. */
+    /** Whether a declared default can make it due, and what its auction leaves unpaid is a claim in that. Loans of earlier releases have no such term. */
     public boolean hasCrossDefault;
 
     /** Whether its titles are sold, and the rest of the debt waits in the borrower's declared default. */
@@ -96,6 +101,14 @@ public final class Facility extends Document {
 
     /** The number of {@link #months} when its reserve was last checked for a surplus. */
     public int reserveCheckedMonths;
+
+    /** What the running round of its auction offers; null without one, or if an earlier release began it. */
+    @Internal
+    public Lot lot;
+
+    /** The rounds that have ended without a bid since the last sale. */
+    @Internal
+    public int unsoldRounds;
 
     public long auctionEndsS;
     public long minBidMicros;

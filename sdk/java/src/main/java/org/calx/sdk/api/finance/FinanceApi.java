@@ -415,6 +415,11 @@ public final class FinanceApi {
         return Request.of("private/finance.get_claims", new TypeReference<List<RegisteredClaim>>() {});
     }
 
+    /** Returns the indices that value a loan's collateral, and its cover today and at rents a third lower. */
+    public static Request<LoanValuation> getValuation(long id) {
+        return Request.of("private/finance.get_valuation", LoanValuation.class).with("id", id);
+    }
+
     /** Lists the latest defaults of the account and of its debtors, with all claims in them. */
     public static Request<List<DefaultView>> getDefaults() {
         return Request.of("private/finance.get_defaults", new TypeReference<List<DefaultView>>() {});
