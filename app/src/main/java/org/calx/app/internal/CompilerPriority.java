@@ -8,6 +8,7 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.calx.service.GiveWay;
 
 /**
  * Makes Java's optimising compiler give way to the venue's own threads. After a start it has work for minutes, and would take a whole core
@@ -40,8 +41,9 @@ public final class CompilerPriority {
                     FunctionDescriptor.of(
                             ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
             for (Path thread : threads.filter(CompilerPriority::isCompiler).toList()) {
-                setpriority.invoke(
-                        PRIO_PROCESS, Integer.parseInt(thread.getFileName().toString()), NICENESS);
+                int threadId = Integer.parseInt(thread.getFileName().toString());
+                setpriority.invoke(PRIO_PROCESS, threadId, NICENESS);
+                GiveWay.thread(threadId);
             }
         } catch (Throwable e) {
             LOG.log(System.Logger.Level.DEBUG, "the compiler keeps its priority", e);

@@ -43,7 +43,9 @@ final class NodeIdle {
     /** The strategy of the consensus thread, whose log is committed up to this position. */
     IdleStrategy ofConsensus(LongSupplier commitPosition) {
         IdleStrategy usual = of(Wakeups.Role.CONSENSUS);
-        return isHosted() && sleeps ? new GroupCommit(host.wakeups(), usual, commitPosition) : usual;
+        return isHosted() && sleeps
+                ? new GroupCommit(host.wakeups(), usual, commitPosition, host.wakeups()::wake)
+                : usual;
     }
 
     /** Makes the threads poll for a moment, for work that signals nothing. */

@@ -18,6 +18,7 @@ import org.calx.model.ProtocolVersion;
 import org.calx.model.RejectReason;
 import org.calx.model.internal.ApiVersion;
 import org.calx.report.Seeds;
+import org.calx.testkit.process.Poll;
 import org.calx.testkit.venue.OrderCase;
 import org.calx.testkit.venue.OrderCase.Step;
 import org.calx.testkit.venue.SmallVenue;
@@ -76,6 +77,37 @@ class OneMeaningTest {
             } else {
                 assertThat(runner.run(step)).as(place).isEqualTo(step.isAccepted());
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JSON", "FIX", "binary"})
+    void whileAServiceIsBehindRiskCanOnlyBeReduced(String name, @TempDir Path folder) {
+        try (CaseRunner runner = new CaseRunner(folder, port(name))) {
+            runner.reset();
+            Step buy = Step.parse("order b side=buy lots=3 type=limit price=251 tif=gtc");
+            assertThat(runner.run(buy)).isTrue();
+            assertThat(runner.run(Step.parse("order a side=buy lots=1 type=limit price=245 tif=gtc")))
+                    .isTrue();
+
+            runner.venue.isServiceBehind = true;
+            // The second of these orders is read in a round of the gateway that begins after the report.
+            for (int round = 0; round < 2; round++) {
+                runner.run(Step.parse("other side=buy lots=1 price=240"));
+            }
+            for (String rejected : List.of(buy.line(), "amend a lots=2 price=245 tif=gtc")) {
+                assertThat(runner.run(Step.parse(rejected))).as(rejected).isFalse();
+            }
+            for (String accepted : List.of(
+                    "order r side=sell lots=1 type=limit price=249 tif=gtc reduce_only=yes",
+                    "order c side=sell lots=1 type=limit price=249 tif=gtc effect=close",
+                    "cancel a")) {
+                assertThat(runner.run(Step.parse(accepted))).as(accepted).isTrue();
+            }
+
+            // A service that hangs renews no report.
+            runner.venue.isServiceBehind = false;
+            Poll.slowlyUntil("the throttle has ended", () -> runner.run(buy));
         }
     }
 

@@ -21,6 +21,7 @@ import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
+import org.calx.app.InProcess;
 import org.calx.app.Logging;
 import org.calx.app.config.HostPort;
 import org.calx.app.ops.Metrics;
@@ -116,6 +117,9 @@ public final class ServiceProcess {
         looping = true;
         IdleStrategy idle = Waits.backoff(MIN_IDLE_NS, MAX_IDLE_NS);
         loopThread = Thread.currentThread();
+        if (InProcess.current().isPresent() && !Environment.isSimulated()) {
+            GiveWay.thread(0);
+        }
         long workNs = cycleNs;
         while (!isStopping()) {
             long nowNs = Environment.nanoTime();

@@ -12,6 +12,7 @@ import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.EventsMissingException;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.client.internal.Wakeups;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
@@ -74,6 +75,7 @@ final class StoredStream implements AutoCloseable {
     private final EventQueue unstored = new EventQueue();
     private final PaymentLinks paymentLinks = new PaymentLinks();
     private final CommitSize commitSize = new CommitSize();
+    private final Backlog backlog = new Backlog();
 
     private StampCheck stampCheck;
     private boolean fitsLog;
@@ -290,6 +292,9 @@ final class StoredStream implements AutoCloseable {
         commitSize.onCommit(stored, Environment.nanoTime() - startNs);
         cursor = unstored.sequence(stored - 1);
         wholeEvents -= stored;
+        if (backlog.onCommit(Environment.epochNs() - unstored.timestampNs(stored - 1), isBehind || wholeEvents > 0)) {
+            Wakeups.requestThrottle();
+        }
         unstored.removeFirst(stored);
     }
 

@@ -38,7 +38,8 @@ final class VenueBench implements Callable<Integer> {
         LIGHT,
         /** The same orders to a server that only appends, syncs and answers. */
         PEER,
-
+        /** Latency at rising rates beside that server, until an order is rejected. It runs only if named. */
+        CURVE,
         /** The highest rate over WebSockets. */
         JSON,
         /** The highest rate at the binary port. */
@@ -59,7 +60,7 @@ final class VenueBench implements Callable<Integer> {
     Path launcher = Path.of(System.getProperty("calx.root", "."), "calx");
 
     @Option(names = "--phases", split = ",", description = "Of ${COMPLETION-CANDIDATES}.")
-    List<Phase> phases = List.copyOf(EnumSet.complementOf(EnumSet.of(Phase.DAY, Phase.MIX)));
+    List<Phase> phases = List.copyOf(EnumSet.complementOf(EnumSet.of(Phase.CURVE, Phase.DAY, Phase.MIX)));
 
     @Option(names = "--quiet", paramLabel = "SECONDS", description = "Length of each of IDLE's two silences.")
     int quietSeconds = 60;
@@ -67,7 +68,10 @@ final class VenueBench implements Callable<Integer> {
     @Option(names = "--warmup", paramLabel = "SECONDS", description = "Orders before STEADY or MIX is measured.")
     int warmupSeconds = 100;
 
-    @Option(names = "--seconds", paramLabel = "SECONDS", description = "Length of COLD, STEADY, LIGHT, PEER and MIX.")
+    @Option(
+            names = "--seconds",
+            paramLabel = "SECONDS",
+            description = "Length of COLD, STEADY, LIGHT, PEER, MIX and a step of CURVE.")
     int seconds = 60;
 
     @Option(names = "--hold", paramLabel = "SECONDS", description = "How long JSON and BINARY must hold a rate.")
@@ -75,6 +79,9 @@ final class VenueBench implements Callable<Integer> {
 
     @Option(names = "--rate", description = "Orders a second of STEADY, PEER and MIX.")
     int rate = 1_000;
+
+    @Option(names = "--chart", paramLabel = "FILE", description = "Where CURVE draws its chart, as SVG.")
+    Path chart = Path.of("latency.svg");
 
     @Option(names = "--json-rate", description = "Orders a second that JSON tries first.")
     int jsonRate = 10_000;
@@ -139,6 +146,7 @@ final class VenueBench implements Callable<Integer> {
             case STEADY -> measured.steady(rate, Duration.ofSeconds(warmupSeconds), length);
             case LIGHT -> measured.light(rate, length);
             case PEER -> measured.peer(rate, length);
+            case CURVE -> Files.writeString(chart, LatencyChart.draw(measured.curve(length)));
             case MIX -> measured.mix(rate, Duration.ofSeconds(warmupSeconds), length);
             case COLD -> {
                 measured.restart("coldStart", venue::close);

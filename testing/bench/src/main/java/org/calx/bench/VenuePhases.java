@@ -5,7 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ final class VenuePhases {
 
     private static final int COMMAND_RUNS = 7;
     private static final int COLD_ORDERS_PER_SECOND = 2_000;
+    private static final int CURVE_STEP_PER_SECOND = 2_000;
     private static final int LIGHT_DIVISOR = 4;
     private static final Duration SETTLE = Duration.ofSeconds(15);
     private static final Duration RAMP = Duration.ofSeconds(15);
@@ -143,6 +146,40 @@ final class VenuePhases {
             Histogram latenciesNs = traders.offer(port, perSecond, length).latenciesNs();
             result.put("peerP50Micros", latenciesNs.getValueAtPercentile(50) / 1_000)
                     .put("peerP99Micros", latenciesNs.getValueAtPercentile(99) / 1_000);
+        }
+    }
+
+    /** Measures the venue and then the peer at each rate, and ends before the first at which the venue rejects an order. */
+    List<LatencyChart.Point> curve(Duration length) throws IOException, InterruptedException {
+        List<LatencyChart.Point> points = new ArrayList<>();
+        JsonLine figures = new JsonLine();
+        Path file = venue.folder().resolveSibling("peer.log");
+        try (Program server = new Program(SyncingServer.class, file.toString())) {
+            int port = Integer.parseInt(server.line());
+            traders.offer(port, 2 * CURVE_STEP_PER_SECOND, SETTLE);
+            for (int rate = CURVE_STEP_PER_SECOND / 2; ; rate += Math.min(rate, CURVE_STEP_PER_SECOND)) {
+                Traders.Offered own = offer(rate, length);
+                awaitServices();
+                if (own.rejected() > 0 && !points.isEmpty()) {
+                    result.put("curve", figures.put("rejectsAt", rate).put("firstError", own.firstError()));
+                    return points;
+                }
+                Histogram floorNs = traders.offer(port, rate, length).latenciesNs();
+                points.add(new LatencyChart.Point(
+                        rate,
+                        own.latenciesNs().getValueAtPercentile(50) / 1_000,
+                        own.latenciesNs().getValueAtPercentile(99) / 1_000,
+                        floorNs.getValueAtPercentile(50) / 1_000,
+                        floorNs.getValueAtPercentile(99) / 1_000));
+                LatencyChart.Point point = points.getLast();
+                figures.put(
+                        "" + rate,
+                        new JsonLine()
+                                .put("p50Micros", point.p50())
+                                .put("p99Micros", point.p99())
+                                .put("peerP50Micros", point.floorP50())
+                                .put("peerP99Micros", point.floorP99()));
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.OutputStream;
 import java.net.ProtocolException;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
@@ -30,6 +31,7 @@ import org.calx.model.SessionEnd;
 
 /** One client's socket. Its reader thread frames, parses and admits messages, and hands them to the gateway's loop. */
 final class Connection implements Subscriber, Runnable {
+    private static final Set<String> CLOSING_EFFECTS = Set.of("C", "T", "Y");
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
     private static final long LOGON_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(15);
     private static final long CLOSE_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(2);
@@ -177,11 +179,21 @@ final class Connection implements Subscriber, Runnable {
             if (type != null && type.isQuery() && !isSubscription) {
                 host.dispatcher().admitQuery(caller, type.method());
             } else {
-                host.dispatcher().admit(caller, type == null ? RequestType.QUERY_METHOD : type.method());
+                host.dispatcher().admit(caller, type == null ? RequestType.QUERY_METHOD : method(type, message));
             }
         } catch (RpcException e) {
             message.setRejection(Rejection.of(e.toJson()));
         }
+    }
+
+    /** An order that can only reduce a position counts as the closing of one, which a throttle lets pass. */
+    private static String method(RequestType type, Inbound message) {
+        boolean isReducing = type == RequestType.NEW_ORDER
+                && (List.of(message.getOptionalString(Tag.EXEC_INST).orElse("").split(" "))
+                                .contains("E")
+                        || CLOSING_EFFECTS.contains(
+                                message.getOptionalString(Tag.POSITION_EFFECT).orElse("")));
+        return isReducing ? "private/close_position" : type.method();
     }
 
     private void handOver(Inbound message) throws InterruptedException {

@@ -282,7 +282,7 @@ public final class Dispatcher {
     public void admitNext(Session session, String name) {
         Method method = methods.findOwn(name);
         rates.count(session.limitKey(), method.weight());
-        overload.admit(method);
+        overload.admit(method, NO_PARAMS);
     }
 
     /** How long {@link #pause} would wait, for a caller that must not block. */
@@ -323,7 +323,7 @@ public final class Dispatcher {
         }
         rates.count(CallRunner.caller(session, method, params), method.weight());
         leader.admit(method);
-        overload.admit(method);
+        overload.admit(method, params);
         if (method.name().equals(SIGN_IN)
                 || method.name().startsWith("public/identity.")
                 || method.name().equals("public/calx.set_up")

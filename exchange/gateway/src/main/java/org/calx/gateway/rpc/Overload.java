@@ -1,5 +1,6 @@
 package org.calx.gateway.rpc;
 
+import java.util.Set;
 import org.calx.api.client.ExchangeClient;
 import org.calx.gateway.loop.ExchangeLoop;
 
@@ -11,6 +12,10 @@ record Overload(ExchangeClient client, ExchangeLoop loop) {
     private static final int ORDERS_PERCENT = 50;
     private static final int QUOTES_PERCENT = 75;
     private static final String MASS_QUOTE = "private/mass_quote";
+
+    /** What adds risk unless it is reduce-only. Other protocols admit a reduce-only order as {@code private/close_position}. */
+    private static final Set<String> THROTTLED =
+            Set.of("private/buy", "private/sell", "private/edit", "private/edit_by_label", MASS_QUOTE);
 
     /** Whether new orders are being rejected. */
     boolean isOverloaded() {
@@ -33,7 +38,7 @@ record Overload(ExchangeClient client, ExchangeLoop loop) {
     }
 
     /** @throws RpcException if the request must give way; it then has no effect */
-    void admit(Method method) {
+    void admit(Method method, Params params) {
         if (method.weight() == Method.Weight.CANCEL || method.handler() instanceof ForwardedMethod) {
             return;
         }
@@ -44,6 +49,17 @@ record Overload(ExchangeClient client, ExchangeLoop loop) {
         if (method.weight() == Method.Weight.ORDER && commandsPercent() >= maxPercent) {
             throw new RpcException(ErrorCode.QUEUE_FULL, "the exchange is overloaded; cancels are still accepted");
         }
+        if (loop.isThrottled() && THROTTLED.contains(method.name()) && !isReducing(method, params)) {
+            throw new RpcException(
+                    ErrorCode.QUEUE_FULL,
+                    "the venue's records are behind; cancels and reduce-only orders are still accepted");
+        }
+    }
+
+    /** Only a new order is bound by the flag. */
+    private static boolean isReducing(Method method, Params params) {
+        return ("private/buy".equals(method.name()) || "private/sell".equals(method.name()))
+                && QualifierParameters.isReduceOnly(params);
     }
 
     private int commandsPercent() {

@@ -212,7 +212,7 @@ final class OrderPeer extends Peer {
         }
         lastReceived = request;
         try {
-            admit(method);
+            admit(host.encoder.isReducing(in, frame) ? "private/close_position" : method);
         } catch (RpcException e) {
             reject(request, e.code(), e.toJson().path("data").path("reason").asString(e.symbol()));
             slowDown();

@@ -81,6 +81,18 @@ final class RequestEncoder {
         };
     }
 
+    /** Whether a request is a new order that can only reduce a position. */
+    boolean isReducing(ByteBuffer in, int frame) {
+        if (Frames.templateId(in, frame) != NewOrder.TEMPLATE_ID) {
+            return false;
+        }
+        NewOrder request = order.wrap(in, frame);
+        return request.reduceOnly()
+                || request.positionEffect() != null
+                        && PositionEffect.of(request.getByte(NewOrder.POSITION_EFFECT_AT))
+                                .closes();
+    }
+
     /** Adds a request's command to a batch. @return null, or what is wrong with it; nothing is added then */
     String encode(ByteBuffer in, int frame, Source source, CommandBatch batch) {
         int template = Frames.templateId(in, frame);
