@@ -11,9 +11,9 @@ final class LatencyChart {
     private static final int RIGHT = 590;
     private static final int TOP = 20;
     private static final int BOTTOM = 320;
-    private static final List<String> DECADES = List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s");
+    private static final List<String> DECADES = List.of("0.1 ms", "1 ms", "10 ms", "100 ms", "1 s", "10 s");
     private static final long MIN_MICROS = 100;
-    private static final long MAX_MICROS = 1_000_000;
+    private static final long MAX_MICROS = 10_000_000;
     private static final String VENUE_COLOUR = "#1f5fbf";
     private static final String FLOOR_COLOUR = "#777777";
     private static final String DASHED = "6 4";
@@ -47,9 +47,10 @@ final class LatencyChart {
             micros *= 10;
         }
         for (Point point : points) {
-            add("<text x='%d' y='%d' text-anchor='middle' dy='20'>%,d</text>", x(point), BOTTOM, point.perSecond());
+            int thousands = point.perSecond() / 1_000;
+            add("<text x='%d' y='%d' text-anchor='middle' dy='20'>%d</text>", x(point), BOTTOM, thousands);
         }
-        add("<text x='%d' y='%d' text-anchor='middle' dy='45'>orders a second</text>", (LEFT + RIGHT) / 2, BOTTOM);
+        add("<text x='%d' y='%d' text-anchor='middle' dy='45'>1,000 orders/s</text>", (LEFT + RIGHT) / 2, BOTTOM);
         line("floor, p99", Point::floorP99, FLOOR_COLOUR, DASHED);
         line("floor, p50", Point::floorP50, FLOOR_COLOUR, "none");
         line("Calx, p99", Point::p99, VENUE_COLOUR, DASHED);
