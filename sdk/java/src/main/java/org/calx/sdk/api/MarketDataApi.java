@@ -62,7 +62,8 @@ public final class MarketDataApi {
 
     /** Lists the latest fixings of an index, oldest first. Optional: count. */
     public static Request<List<Fixing>> getIndexHistory(String indexName) {
-        return Request.of("public/calx.get_index_history", new TypeReference<List<Fixing>>() {}).with("index_name", indexName);
+        return Request.of("public/calx.get_index_history", new TypeReference<List<Fixing>>() {})
+                .with("index_name", indexName);
     }
 
     /** Returns an instrument's prices and statistics. */
@@ -77,7 +78,8 @@ public final class MarketDataApi {
 
     /** Returns the best price levels, by numeric instrument id. Optional: depth. */
     public static Request<OrderBook> getOrderBookByInstrumentId(long instrumentId) {
-        return Request.of("public/get_order_book_by_instrument_id", OrderBook.class).with("instrument_id", instrumentId);
+        return Request.of("public/get_order_book_by_instrument_id", OrderBook.class)
+                .with("instrument_id", instrumentId);
     }
 
     /** Returns the book order by order, with its digest. */
@@ -87,7 +89,8 @@ public final class MarketDataApi {
 
     /** Returns an instrument's summary, as a list of one. */
     public static Request<List<BookSummary>> getBookSummaryByInstrument(String instrumentName) {
-        return Request.of("public/get_book_summary_by_instrument", new TypeReference<List<BookSummary>>() {}).with("instrument_name", instrumentName);
+        return Request.of("public/get_book_summary_by_instrument", new TypeReference<List<BookSummary>>() {})
+                .with("instrument_name", instrumentName);
     }
 
     /** Lists the summaries of live instruments. Optional: currency, kind. */
@@ -97,12 +100,14 @@ public final class MarketDataApi {
 
     /** Lists recent trades in an instrument. Optional: count, offset, sorting, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id. */
     public static Request<TradePage> getLastTradesByInstrument(String instrumentName) {
-        return Request.of("public/get_last_trades_by_instrument", TradePage.class).with("instrument_name", instrumentName);
+        return Request.of("public/get_last_trades_by_instrument", TradePage.class)
+                .with("instrument_name", instrumentName);
     }
 
     /** Same as {@code public/get_last_trades_by_instrument}. Optional: count, offset, sorting, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id. */
     public static Request<TradePage> getLastTradesByInstrumentAndTime(String instrumentName) {
-        return Request.of("public/get_last_trades_by_instrument_and_time", TradePage.class).with("instrument_name", instrumentName);
+        return Request.of("public/get_last_trades_by_instrument_and_time", TradePage.class)
+                .with("instrument_name", instrumentName);
     }
 
     /** Lists recent trades in a currency or product. Optional: currency, kind, count, offset, sorting, start_timestamp, end_timestamp, start_seq, end_seq, start_id, end_id. */
@@ -116,18 +121,31 @@ public final class MarketDataApi {
     }
 
     /** Returns candles as parallel lists. Optional: fill_empty, exclude_start. */
-    public static Request<Candles> getTradingviewChartData(String instrumentName, long startTimestamp, long endTimestamp, String resolution) {
-        return Request.of("public/get_tradingview_chart_data", Candles.class).with("instrument_name", instrumentName).with("start_timestamp", startTimestamp).with("end_timestamp", endTimestamp).with("resolution", resolution);
+    public static Request<Candles> getTradingviewChartData(
+            String instrumentName, long startTimestamp, long endTimestamp, String resolution) {
+        return Request.of("public/get_tradingview_chart_data", Candles.class)
+                .with("instrument_name", instrumentName)
+                .with("start_timestamp", startTimestamp)
+                .with("end_timestamp", endTimestamp)
+                .with("resolution", resolution);
     }
 
     /** Lists a perpetual's daily funding, oldest first. */
-    public static Request<List<Funding>> getFundingRateHistory(String instrumentName, long startTimestamp, long endTimestamp) {
-        return Request.of("public/get_funding_rate_history", new TypeReference<List<Funding>>() {}).with("instrument_name", instrumentName).with("start_timestamp", startTimestamp).with("end_timestamp", endTimestamp);
+    public static Request<List<Funding>> getFundingRateHistory(
+            String instrumentName, long startTimestamp, long endTimestamp) {
+        return Request.of("public/get_funding_rate_history", new TypeReference<List<Funding>>() {})
+                .with("instrument_name", instrumentName)
+                .with("start_timestamp", startTimestamp)
+                .with("end_timestamp", endTimestamp);
     }
 
     /** Returns the sum of a perpetual's funding rates over a period. */
-    public static Request<BigDecimal> getFundingRateValue(String instrumentName, long startTimestamp, long endTimestamp) {
-        return Request.of("public/get_funding_rate_value", BigDecimal.class).with("instrument_name", instrumentName).with("start_timestamp", startTimestamp).with("end_timestamp", endTimestamp);
+    public static Request<BigDecimal> getFundingRateValue(
+            String instrumentName, long startTimestamp, long endTimestamp) {
+        return Request.of("public/get_funding_rate_value", BigDecimal.class)
+                .with("instrument_name", instrumentName)
+                .with("start_timestamp", startTimestamp)
+                .with("end_timestamp", endTimestamp);
     }
 
     /** Lists settlement prices and expiries in a currency or product. Optional: currency, kind, type, count, continuation, search_start_timestamp. */
@@ -137,6 +155,7 @@ public final class MarketDataApi {
 
     /** Lists an instrument's settlement prices and expiry. Optional: type, count, continuation, search_start_timestamp. */
     public static Request<SettlementPage> getLastSettlementsByInstrument(String instrumentName) {
-        return Request.of("public/get_last_settlements_by_instrument", SettlementPage.class).with("instrument_name", instrumentName);
+        return Request.of("public/get_last_settlements_by_instrument", SettlementPage.class)
+                .with("instrument_name", instrumentName);
     }
 }
