@@ -132,7 +132,9 @@ record Requeues(
     private void interrupt(Lease lease, Job job) {
         transactions.changed(lease).use.isInterrupted = true;
         if (isPlainJob(job)) {
-            workloadStates.interrupt(job, "it has lost its machines, and starts again on others");
+            // A preempted job already says why it waits.
+            workloadStates.interrupt(
+                    job, lease.preemptedS > 0 ? job.message : "it has lost its machines, and starts again on others");
         }
     }
 
