@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.calx.app.config.ConfigFile;
 import org.calx.support.tls.TrustedCas;
+import org.calx.support.transport.HttpTransport;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -50,8 +51,7 @@ record CreationRecord(String name, String server, Path account) {
 
     private HttpResponse<String> send(HttpRequest.Builder request) throws IOException {
         ConfigFile ca = ConfigFile.empty().with("ca", account.resolve("ca.crt").toString());
-        try (HttpClient client =
-                HttpClient.newBuilder().sslContext(TrustedCas.read(ca, "ca")).build()) {
+        try (HttpClient client = HttpTransport.build(HttpClient.newBuilder().sslContext(TrustedCas.read(ca, "ca")))) {
             return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

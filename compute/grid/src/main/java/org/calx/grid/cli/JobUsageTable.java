@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.calx.annotation.Internal;
+import org.calx.grid.api.JobLoads.JobLoad;
+import org.calx.grid.api.JobLoads.JobUsage;
 import org.calx.grid.api.Running.JobId;
-import org.calx.grid.api.internal.JobLoads.JobLoad;
-import org.calx.grid.api.internal.JobLoads.JobUsage;
 import org.calx.grid.client.BuyerClient;
 import org.jspecify.annotations.NullMarked;
 

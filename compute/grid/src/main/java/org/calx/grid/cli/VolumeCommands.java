@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Tasks.VolumeName;
@@ -185,7 +185,7 @@ public final class VolumeCommands {
     }
 
     private void change(String verb, Change change) {
-        uploadId = Optional.of(UUID.randomUUID().toString());
+        uploadId = Optional.of(Environment.randomUuid().toString());
         OpenedVolume opened = open(VolumeUse.PUT, Optional.empty());
         try {
             Version base = read(opened, reader(VolumeUse.LIST, opened));

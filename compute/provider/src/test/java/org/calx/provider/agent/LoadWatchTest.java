@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.calx.grid.api.internal.JobLoads.JobLoad;
+import org.calx.grid.api.JobLoads.JobLoad;
 import org.calx.provider.engine.Footprint;
 import org.calx.provider.telemetry.ToolOutput;
 import org.junit.jupiter.api.Test;

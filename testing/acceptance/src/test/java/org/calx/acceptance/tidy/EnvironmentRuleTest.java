@@ -52,8 +52,8 @@ class EnvironmentRuleTest {
             ".openConnection(",
             "new Socket(",
             ".force(");
-    private static final Pattern THROUGH_ENVIRONMENT =
-            Pattern.compile("(Waits|Environment|Environment\\.(start|thread|executor)\\(\\s*)$");
+    private static final Pattern THROUGH_ENVIRONMENT = Pattern.compile(
+            "(Waits|Environment|Environment\\.(start|thread|executor)\\(\\s*|HttpTransport\\.build\\(\\s*)$");
     private static final int LOOK_BACK_CHARS = 80;
 
     @Test
@@ -76,6 +76,8 @@ class EnvironmentRuleTest {
                 .isEqualTo(3);
         assertThat(directCalls("Waits.orTimeout(answer, 1, unit); Environment.start(\n new Thread(task))"))
                 .isZero();
+        assertThat(directCalls("HttpTransport.build(HttpClient.newBuilder()); HttpClient.newBuilder().build()"))
+                .isOne();
     }
 
     private static int directCalls(String source) {

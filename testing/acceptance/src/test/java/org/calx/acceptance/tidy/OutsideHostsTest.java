@@ -31,13 +31,14 @@ class OutsideHostsTest {
 
         assertThat(naming)
                 .as(
-                        "the price collectors' sources, a citation, the link that the chart library's licence asks for, the key of a login in Docker's file, the names of a DID document's contexts, and Stripe, Microsoft 365 and Slack, each once it is configured")
+                        "the price collectors' sources, a citation, the link that the chart library's licence asks for, the key of a login in Docker's file, the names of a DID document's contexts and of SVG's namespace, and Stripe, Microsoft 365 and Slack, each once it is configured")
                 .containsExactlyInAnyOrder(
                         "Source.java",
                         "DutyProfiles.java",
                         "Footer.tsx",
                         "Docker.java",
                         "DidWeb.java",
+                        "LatencyChart.java",
                         "CardSettings.java",
                         "AccessTokens.java",
                         "Webhooks.java");

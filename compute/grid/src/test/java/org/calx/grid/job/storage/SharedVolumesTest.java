@@ -47,6 +47,7 @@ import org.calx.grid.client.internal.versions.VersionWriter;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.state.Digests;
 import org.calx.model.ApiKey;
+import org.calx.report.Seeds;
 import org.calx.service.method.Caller;
 import org.calx.service.method.DataHandler;
 import org.calx.service.method.NoParams;
@@ -89,9 +90,7 @@ class SharedVolumesTest {
 
     @Test
     void eightJobsWriteAtOnceAndNothingIsLost() throws IOException {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = Seeds.random();
         share(true);
         Map<String, String> expected = new HashMap<>(Map.of("model", "weights"));
         put("model", "weights");

@@ -1,13 +1,15 @@
-package org.calx.grid.api.internal;
+package org.calx.grid.api;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import java.util.List;
 import java.util.Optional;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.Running.JobView;
 import org.calx.service.method.Field;
 import org.jspecify.annotations.NullMarked;
 
 /** What jobs use of their machines. A missing reading is unknown, never zero. */
+@Internal
 @NullMarked
 public final class JobLoads {
     /** Max jobs in one {@link ReportLoads}. */
