@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
@@ -160,6 +161,7 @@ public final class LocalEngine implements Engine {
         return run(job).first().map(CpuTime::ofTreeMs);
     }
 
+    @Internal
     @Override
     public Optional<Footprint> footprint(JobKey job) {
         return run(job).footprint(machine);
