@@ -46,7 +46,7 @@ jobs:
         with:
           go-version: stable
           cache: false
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       - name: Prepare the container
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
@@ -64,7 +64,7 @@ jobs:
           CALX_SEED: ${{ github.run_number }}
           # Some long tests need hardware or tools that a runner lacks, so a skip is reported and fails nothing.
           CI: ''
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         if: failure()
         with:
           name: logs-${{ matrix.shard }}
@@ -96,7 +96,7 @@ jobs:
         run: >-
           ./mvnw -B -Pproduct,libraries deploy -am -pl :sdk,:risk-models,:index,:service,:maker
           "-DaltDeploymentRepository=release::file:$PWD/target/maven"
-      - uses: actions/upload-artifact@v5
+      - uses: actions/upload-artifact@v6
         with:
           name: calx-${{ github.ref_name }}
           if-no-files-found: error

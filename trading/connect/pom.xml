@@ -11,5 +11,8 @@
     <dependency><groupId>org.calx</groupId><artifactId>support</artifactId></dependency>
     <dependency><groupId>tools.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
+    <!-- Users' projects get the managed versions only if they are named here. -->
+    <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
   </dependencies>
 </project>

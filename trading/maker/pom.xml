@@ -25,6 +25,10 @@
     <dependency><groupId>org.projectnessie.cel</groupId><artifactId>cel-tools</artifactId></dependency>
     <dependency><groupId>org.quickfixj</groupId><artifactId>quickfixj-core</artifactId></dependency>
     <dependency><groupId>org.calx</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
+    <!-- Users' projects get the managed versions only if they are named here. -->
+    <dependency><groupId>org.apache.mina</groupId><artifactId>mina-core</artifactId></dependency>
+    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
   </dependencies>
   <build>
     <plugins>
