@@ -318,7 +318,7 @@ class Story:
         assert "frank" in operate("account list")
 
     def move_to_three(self) -> None:
-        """The same upgrade changes the image, as it does for somebody who comes from the last release."""
+        """The same upgrade changes the image, as it does for an operator of the last release."""
         Path("operator.pem").write_text(in_pod(PODS[0], "cat venue/keys/operator.pem"))
         sh("kubectl delete secrets venue-keys venue-database venue-s3 venue-tls")
         sh(manual("sh", "kubectl create secret"))
