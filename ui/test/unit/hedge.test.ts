@@ -68,6 +68,12 @@ describe('a price', () => {
     expect(priceMonth(month, offers, 'sell').limitTicks).toBe(331);
   });
 
+  it('has the same leeway in money at a finer tick', () => {
+    const fine = { ...month, instrument: { ...october, tickSize: 0.001, baseTickSize: 0.01 } };
+    expect(priceMonth(fine, [{ ticks: 3350, lots: 10 }], 'buy').limitTicks).toBe(3390);
+    expect(priceMonth(fine, [{ ticks: 900, lots: 10 }], 'buy').limitTicks).toBe(920);
+  });
+
   it('says what the book does not hold', () => {
     const priced = priceMonth(month, [{ ticks: 330, lots: 4 }], 'buy');
     expect(totalsOf([priced])).toMatchObject({ hours: 2_920, plannedHours: 7_300 });

@@ -56,6 +56,7 @@ def contract_fields(contract: ContractData, this_year: int) -> dict[str, Any]:
         "underlying": _underlying(contract),
         "strike": micros(contract.option_strike),
         "call": contract.option_type is OptionType.CALL,
+        "base_tick": micros((contract.extra or {}).get("base_tick_size")),
     }
 
 

@@ -81,6 +81,8 @@ def contract(gateway: str, instrument: Json, exchange: Exchange = EXCHANGE) -> C
         max_volume=instrument.get("max_trade_amount"),
         history_data=True,
     )
+    if "base_tick_size" in instrument:
+        data.extra = {"base_tick_size": float(instrument["base_tick_size"])}
     if is_option:
         data.option_strike = float(instrument["strike"])
         data.option_index = str(instrument["strike"])

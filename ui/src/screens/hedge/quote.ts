@@ -41,11 +41,13 @@ export function priceMonth(month: PlannedMonth, offers: Offer[], side: 'buy' | '
     costTicks += taken * ticks;
     worstTicks = ticks;
   }
-  return { ...month, thereLots, costTicks, limitTicks: worstTicks === null ? null : withLeeway(worstTicks, side) };
+  const limitTicks = worstTicks === null ? null : withLeeway(worstTicks, side, month.instrument);
+  return { ...month, thereLots, costTicks, limitTicks };
 }
 
-function withLeeway(ticks: number, side: 'buy' | 'sell'): number {
-  const leeway = Math.max(LEAST_LEEWAY_TICKS, Math.ceil((Math.abs(ticks) * LEEWAY_PERCENT) / 100));
+function withLeeway(ticks: number, side: 'buy' | 'sell', { tickSize, baseTickSize = tickSize }: Instrument): number {
+  const base = Math.round(baseTickSize / tickSize);
+  const leeway = base * Math.max(LEAST_LEEWAY_TICKS, Math.ceil((Math.abs(ticks) * LEEWAY_PERCENT) / (100 * base)));
   return side === 'buy' ? ticks + leeway : Math.max(1, ticks - leeway);
 }
 

@@ -21,6 +21,8 @@ export interface Instrument {
   contractSize: number;
   /** Smallest price step, in quote currency per unit. */
   tickSize: number;
+  /** The tick that tolerances count, where it is coarser than `tickSize`. */
+  baseTickSize?: number;
   priceDecimals: number;
   /** Smallest quantity step, in lots. */
   lotStep: number;
@@ -67,6 +69,7 @@ export function parseInstrument(raw: Wire): Instrument | null {
     settlementCurrency: str(raw.settlement_currency) ?? quoteCurrency,
     contractSize: num(raw.contract_size) ?? 1,
     tickSize,
+    baseTickSize: num(raw.base_tick_size) ?? undefined,
     priceDecimals: decimalsOf(tickSize),
     lotStep,
     lotDecimals: decimalsOf(lotStep),

@@ -150,6 +150,7 @@ final class ProductChanges {
 
     private Map<String, String> values(ProductParameters parameters) {
         return Map.of(
+                "base-tick", money(parameters.baseTicks() * spec.tickMicros()),
                 "fees.maker", money(parameters.makerFeeMicrosPerLot()),
                 "fees.taker", money(parameters.takerFeeMicrosPerLot()),
                 "fees.settlement", money(parameters.settlementFeeMicrosPerLot()),

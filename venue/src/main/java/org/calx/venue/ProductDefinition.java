@@ -25,6 +25,7 @@ public final class ProductDefinition {
             "class",
             "currency",
             "tick",
+            "base-tick",
             "unit",
             "fees",
             "limits",
@@ -61,7 +62,6 @@ public final class ProductDefinition {
     private static final int WHOLE_BPS = 10_000;
     private static final int BPS_PER_PERMILLE = 10;
     private static final int MAX_SCAN_PERMILLE = 10_000;
-    private static final long SETTLEMENT_SPREAD_TICKS = 20;
     private static final long SETTLEMENT_MIN_LOTS = 1;
     private static final Duration MARK_STALE_AFTER = Duration.ofMinutes(10);
     private static final Duration BLOCK_CONFIRMATION = Duration.ofMinutes(5);
@@ -139,9 +139,19 @@ public final class ProductDefinition {
                 file.whole(key("limits.max-order-lots"), 1, MAX_LOTS),
                 file.whole(key("limits.position-lots"), 1, MAX_LOTS),
                 optionalMoney("margin.calendar-charge"),
-                SETTLEMENT_SPREAD_TICKS,
+                ProductParameters.SETTLEMENT_SPREAD_BASE_TICKS * baseTicks(),
                 SETTLEMENT_MIN_LOTS,
                 MARK_STALE_AFTER.toNanos());
+    }
+
+    private int baseTicks() {
+        String key = key("base-tick");
+        long micros = file.has(key) ? file.decimal(key, MICRO_DIGITS, 1, MAX_FEE_MICROS) : tickMicros;
+        if (micros != tickMicros && micros != 10 * tickMicros && micros != 100 * tickMicros) {
+            throw file.wrong(
+                    key, "must be 1, 10 or 100 times the tick " + file.text(key("tick")) + ", not " + file.text(key));
+        }
+        return (int) (micros / tickMicros);
     }
 
     /** A rebate may not exceed the taker's fee, or each trade would cost the venue money. */
@@ -216,7 +226,7 @@ public final class ProductDefinition {
     }
 
     QuotingKeys quoting() {
-        return new QuotingKeys(file, key("quoting"));
+        return new QuotingKeys(file, key("quoting"), baseTicks());
     }
 
     PolicyKeys policy() {

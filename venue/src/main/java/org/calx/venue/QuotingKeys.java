@@ -39,11 +39,13 @@ final class QuotingKeys {
 
     private final ConfigFile file;
     private final String section;
+    private final long baseTicks;
 
     /** @param section the product's key {@code quoting}, which need not exist */
-    QuotingKeys(ConfigFile file, String section) {
+    QuotingKeys(ConfigFile file, String section, long baseTicks) {
         this.file = file;
         this.section = section;
+        this.baseTicks = baseTicks;
     }
 
     /** @throws UserError with file, line and key */
@@ -114,7 +116,7 @@ final class QuotingKeys {
                 isOptions && months > 0 ? file.whole(place + ".strikes", 1, MAX_COUNT) : 0,
                 file.whole(place + ".series", 0, MAX_COUNT, 0),
                 file.whole(place + ".min-lots", 1, (int) ProductParameters.MAX_LOTS, 1),
-                file.whole(place + ".spread-ticks", 1, Integer.MAX_VALUE, 0),
+                baseTicks * file.whole(place + ".spread-ticks", 1, Integer.MAX_VALUE, 0),
                 bps(place + ".spread", 0),
                 bps(place + ".time-share", USUAL_TIME_SHARE_BPS),
                 bps(place + ".answer-share", 0),

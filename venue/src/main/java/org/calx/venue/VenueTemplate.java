@@ -287,6 +287,10 @@ final class VenueTemplate {
                                 .filter(_ -> defaults.equals(COMPUTE))
                                 .map(text -> ", " + text)
                                 .orElse(""));
+        // A preset's yuan are small enough, and a published contract keeps its own tick.
+        if (hasOptions(defaults) && preset.isEmpty() && !contracts.isPublished()) {
+            head += "    tick = 0.001, base-tick = " + contracts.tick + "\n";
+        }
         if (defaults.equals(COMPUTE)) {
             head += contracts.productLines(code, models(), !hasOwnMargin(defaults));
         }

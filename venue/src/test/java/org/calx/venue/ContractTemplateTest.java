@@ -71,6 +71,21 @@ class ContractTemplateTest {
     }
 
     @Test
+    void settingsInTicksCountBaseTicks() throws IOException {
+        open(ContractTemplate.SHORT);
+        venue.edit("# options-maker {", "options-maker {");
+        venue.append("products.H100.quoting.1001.options { months = 1, strikes = 1, spread-ticks = 4 }");
+        ProductView product = apply().productByCode("H100").orElseThrow();
+        long tickMicros = product.spec.tickMicros();
+
+        assertThat(tickMicros).isEqualTo(1_000);
+        assertThat(product.parameters().settlementSpreadTicks() * tickMicros).isEqualTo(200_000);
+        assertThat(venue.connect(VenueSender.OPERATOR).venue().duties().all())
+                .extracting(duty -> duty.spreadTicks() * tickMicros)
+                .containsExactly(40_000L);
+    }
+
+    @Test
     void theOtherTermsOfCme() throws IOException {
         ProductView product = open(ContractTemplate.CME).productByCode("B200").orElseThrow();
 

@@ -1,5 +1,7 @@
 package org.calx.model;
 
+import org.calx.annotation.Internal;
+
 /**
  * What the operator may change about a product while it trades.
  *
@@ -34,6 +36,21 @@ public record ProductParameters(
 
     /** Largest order and position limit that any product may have, lots. */
     public static final long MAX_LOTS = 25_000;
+
+    /** The settlement spread of a product of {@code venue.conf}. The log carries the {@link #baseTicks base tick} in this way. */
+    @Internal
+    public static final long SETTLEMENT_SPREAD_BASE_TICKS = 20;
+
+    /**
+     * The ticks in a base tick: 1, 10 or 100. Settings and tolerances count base ticks, so that a product whose options need a finer tick keeps their
+     * value in money. No rule of the core reads it.
+     */
+    @Internal
+    public int baseTicks() {
+        boolean isScaled = settlementSpreadTicks == 10 * SETTLEMENT_SPREAD_BASE_TICKS
+                || settlementSpreadTicks == 100 * SETTLEMENT_SPREAD_BASE_TICKS;
+        return isScaled ? (int) (settlementSpreadTicks / SETTLEMENT_SPREAD_BASE_TICKS) : 1;
+    }
 
     /** The most that a fill of one lot may cost in fees: the dearer of the two sides, and nothing for rebates. */
     public long highestFeeMicrosPerLot() {

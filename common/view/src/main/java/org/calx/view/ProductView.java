@@ -3,6 +3,7 @@ package org.calx.view;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntSupplier;
+import org.calx.annotation.Internal;
 import org.calx.api.event.ExchangeEvent.HaltSet;
 import org.calx.margin.ProductCharges;
 import org.calx.margin.SpreadCharges;
@@ -96,6 +97,18 @@ public final class ProductView {
     /** Its parameters, null before they are set; may be read by any thread. */
     public ProductParameters parameters() {
         return parameters;
+    }
+
+    /** The ticks in a {@link ProductParameters#baseTicks base tick}; 1 before the parameters are set. */
+    @Internal
+    public int baseTicks() {
+        return parameters == null ? 1 : parameters.baseTicks();
+    }
+
+    /** The tick that settings and tolerances count, in micros per unit. */
+    @Internal
+    public long baseTickMicros() {
+        return baseTicks() * spec.tickMicros();
     }
 
     /** The magnitude of a future's price, and at least its floor price, so that margin as a share of it does not vanish at 0. */

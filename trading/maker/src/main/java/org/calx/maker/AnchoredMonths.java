@@ -21,8 +21,9 @@ final class AnchoredMonths extends AbstractList<Month> {
         return new AnchoredMonths(changed, anchorsById);
     }
 
-    /** The same months with their products' latest fixings and the fixed parts of their averages. */
-    AnchoredMonths withFixings(ToLongFunction<Month> fixingMicros, ToLongFunction<Month> fixedMicros) {
+    /** The same months with their products' latest fixings, the fixed parts of their averages, and their base ticks. */
+    AnchoredMonths withFixings(
+            ToLongFunction<Month> fixingMicros, ToLongFunction<Month> fixedMicros, ToLongFunction<Month> baseTicks) {
         Map<Integer, Anchor> anchors = new HashMap<>();
         for (Month month : months) {
             Anchor old = anchor(month);
@@ -32,7 +33,8 @@ final class AnchoredMonths extends AbstractList<Month> {
                             old.indexMicros(),
                             old.cashLots(),
                             fixingMicros.applyAsLong(month),
-                            fixedMicros.applyAsLong(month)));
+                            fixedMicros.applyAsLong(month),
+                            baseTicks.applyAsLong(month)));
         }
         return new AnchoredMonths(months, anchors);
     }

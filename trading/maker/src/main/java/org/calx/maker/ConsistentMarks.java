@@ -12,7 +12,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ConsistentMarks {
-    /** The curve publishes no move of less than a tick. */
+    /** The curve publishes no move of less than a base tick. */
     private static final long TOLERANCE_TICKS = 2;
 
     /** A breach that lasts longer is what the venue means. */
@@ -31,7 +31,7 @@ final class ConsistentMarks {
         Marks now = new Marks(month, anchor.fixedMicros(), picture.timeNs());
         if (anchor.followsFixings()) {
             lastByMonth.values().removeIf(marks -> now.timeNs() - marks.timeNs() > MAX_WAIT_NS);
-            if (!keepsParity(month)) {
+            if (!keepsParity(month, TOLERANCE_TICKS * anchor.baseTicks() * month.tickMicros())) {
                 return lastByMonth.getOrDefault(month.instrumentId(), now);
             }
             lastByMonth.put(month.instrumentId(), now);
@@ -39,14 +39,14 @@ final class ConsistentMarks {
         return now;
     }
 
-    private static boolean keepsParity(Month month) {
+    private static boolean keepsParity(Month month, long toleranceMicros) {
         Map<Strike, Long> callsMicros = new HashMap<>();
         for (Option option : month.options()) {
             long asCallMicros =
                     option.markMicros() + (option.isCall() ? 0 : month.markMicros() - option.strikeMicros());
             Long otherMicros = callsMicros.put(
                     new Strike(option.strikeMicros(), option.exercise().lastDay()), asCallMicros);
-            if (otherMicros != null && Math.abs(otherMicros - asCallMicros) > TOLERANCE_TICKS * month.tickMicros()) {
+            if (otherMicros != null && Math.abs(otherMicros - asCallMicros) > toleranceMicros) {
                 return false;
             }
         }

@@ -70,7 +70,7 @@ final class Hedger {
             int before = decisions.size();
             if (Math.abs(delta) > band) {
                 double valueTicks = flattened.contains(values) ? markTicks(values.month()) : forwardTicks(values);
-                hedge(decisions, values.month(), valueTicks, delta, Math.round(Math.abs(delta) - band / 2));
+                hedge(decisions, values, valueTicks, delta, Math.round(Math.abs(delta) - band / 2));
             }
             if (pooled.contains(values)
                     && (decisions.size() > before || values.month().isBusy())) {
@@ -91,7 +91,7 @@ final class Hedger {
         int id = values.month().instrumentId();
         if (lots != 0
                 && hedges.stream().noneMatch(each -> each instanceof Decision.Take take && take.instrumentId() == id)) {
-            hedge(hedges, values.month(), forwardTicks(values), -lots, Math.abs(lots));
+            hedge(hedges, values, forwardTicks(values), -lots, Math.abs(lots));
         }
     }
 
@@ -115,7 +115,7 @@ final class Hedger {
                             (Math.abs(units) - bandUnits / 2) / cheapest.month().unitsPerLot());
                     hedge(
                             decisions,
-                            cheapest.month(),
+                            cheapest,
                             forwardTicks(cheapest),
                             units,
                             Math.min(lots, roomLots(cheapest, units)));
@@ -135,12 +135,13 @@ final class Hedger {
         return values.forward() / values.tickSize();
     }
 
-    private void hedge(List<Decision> decisions, Month month, double valueTicks, double delta, long lots) {
+    private void hedge(List<Decision> decisions, MonthValues values, double valueTicks, double delta, long lots) {
+        Month month = values.month();
         if (month.isOpen() && !month.isBusy() && lots > 0) {
             Side side = delta > 0 ? Side.SELL : Side.BUY;
             long bestTicks = side == Side.BUY ? month.askTicks() : month.bidTicks();
             double boundTicks = valueTicks + side.sign() * MAX_FUTURE_SHARE * Math.abs(valueTicks);
-            take(decisions, month, new Decision.Take(month.instrumentId(), side, bestTicks, lots), boundTicks);
+            take(decisions, values, new Decision.Take(month.instrumentId(), side, bestTicks, lots), boundTicks);
         }
     }
 
@@ -160,23 +161,24 @@ final class Hedger {
                     Black76.price(values.type(i), forwardTicks, strikeTicks, values.years(i), volatility, 0);
             double roomTicks = Math.min(MAX_OPTION_SHARE * valueTicks, MAX_FUTURE_SHARE * markTicks(month));
             Decision.Take atBest = new Decision.Take(option.instrumentId(), side, bestTicks, Math.abs(lots));
-            take(decisions, month, atBest, valueTicks + side.sign() * roomTicks);
+            take(decisions, values, atBest, valueTicks + side.sign() * roomTicks);
         }
     }
 
     /** Adds an order up to the slip beyond the best price or the bound, whichever is nearer, if that reaches the best price. */
-    private void take(List<Decision> decisions, Month month, Decision.Take atBest, double boundTicks) {
+    private void take(List<Decision> decisions, MonthValues values, Decision.Take atBest, double boundTicks) {
         if (atBest.limitTicks() == Month.NO_PRICE || Double.isNaN(boundTicks)) {
             return;
         }
         int sign = atBest.side().sign();
         long beyondTicks = Math.max(0, sign * (atBest.limitTicks() - Math.round(boundTicks)));
-        if (beyondTicks <= settings.hedgeSlipTicks()) {
-            long limitTicks = atBest.limitTicks() + sign * (settings.hedgeSlipTicks() - beyondTicks);
+        long slipTicks = values.ticks(settings.hedgeSlipTicks());
+        if (beyondTicks <= slipTicks) {
+            long limitTicks = atBest.limitTicks() + sign * (slipTicks - beyondTicks);
             decisions.add(new Decision.Take(atBest.instrumentId(), atBest.side(), limitTicks, atBest.lots()));
             heldBack.remove(atBest.instrumentId());
         } else if (heldBack.add(atBest.instrumentId())) {
-            decisions.add(new Decision.Notice(month.expiry().name() + ": an order to " + atBest.side() + " "
+            decisions.add(new Decision.Notice(values.month().expiry().name() + ": an order to " + atBest.side() + " "
                     + atBest.lots() + " waits, because the best price is beyond the price bound"));
         }
     }

@@ -48,6 +48,12 @@ public interface ListedInstrument {
 
     Holding holding();
 
+    /** The tick that settings count, if the venue states a coarser one than {@link #tickMicros}; else 0. */
+    @Internal
+    default long baseTickMicros() {
+        return 0;
+    }
+
     /** The time in years that Black-76 takes, if the venue states one other than the time to expiry. */
     @Internal
     default OptionalDouble varianceYears() {

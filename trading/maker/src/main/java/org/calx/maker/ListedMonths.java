@@ -52,7 +52,8 @@ public final class ListedMonths {
         Map<Integer, Anchor> anchors = new HashMap<>();
         for (ListedInstrument each : listed) {
             if (!each.isOption()) {
-                anchors.put(each.id(), new Anchor(0, Anchor.NONE.cashLots(), 0, each.fixedMicros()));
+                long baseTicks = Math.max(1, each.baseTickMicros() / each.tickMicros());
+                anchors.put(each.id(), new Anchor(0, Anchor.NONE.cashLots(), 0, each.fixedMicros(), baseTicks));
             }
         }
         return new AnchoredMonths(months, anchors);
@@ -81,7 +82,8 @@ public final class ListedMonths {
             ToLongFunction<Month> fixingMicros) {
         AnchoredMonths listed = (AnchoredMonths) months;
         return ((AnchoredMonths) anchor(months, fundsMicros, indexMicros))
-                .withFixings(fixingMicros, month -> listed.anchor(month).fixedMicros());
+                .withFixings(fixingMicros, month -> listed.anchor(month).fixedMicros(), month -> listed.anchor(month)
+                        .baseTicks());
     }
 
     /** The net lots that lose after a large rise or fall, whichever are more. */

@@ -43,7 +43,7 @@ final class MonthValues {
     MonthValues(Month month, Anchor anchor, Surfaces all, MakerSettings settings, VanillaKernel kernel) {
         this.month = month;
         this.anchor = anchor;
-        widestSpreadTicks = settings.widestSpreadTicks();
+        widestSpreadTicks = ticks(settings.widestSpreadTicks());
         movedForwardMicros = all.books.forwardMicros(month);
         forward = forward(month.bidTicks(), month.askTicks());
         atTheMoney = all.of(month).volatility(month.years(), 1, settings, 0);
@@ -109,6 +109,11 @@ final class MonthValues {
     /** Whether Black-76 takes the middle of the future's book as it is. */
     boolean isPlain() {
         return anchor.fixedMicros() == 0 && movedForwardMicros == 0;
+    }
+
+    /** A setting in the month's own ticks. Settings count base ticks. */
+    long ticks(long settingTicks) {
+        return settingTicks * anchor.baseTicks();
     }
 
     Anchor anchor() {

@@ -89,7 +89,7 @@ final class PictureReader {
         long indexMicros = line.whole();
         long cashLots = line.whole();
         return line.hasMore()
-                ? new Anchor(indexMicros, cashLots, line.whole(), line.whole())
+                ? new Anchor(indexMicros, cashLots, line.whole(), line.whole(), line.hasMore() ? line.whole() : 1)
                 : new Anchor(indexMicros, cashLots);
     }
 

@@ -78,10 +78,10 @@ final class QuotedFuture {
      * @param widening factor of the distance from the value
      */
     void quote(double widening, QuoteChanges changes, List<Decision> decisions) {
-        long halfTicks =
-                (long) Math.ceil(widening * settings.tactics().futures().halfSpreadTicks());
-        // The side that closes the position comes nearer, but stays a tick from the value.
-        long minTicks = Math.min(1, halfTicks);
+        long halfTicks = (long)
+                Math.ceil(widening * values.ticks(settings.tactics().futures().halfSpreadTicks()));
+        // The side that closes the position comes nearer, but stays a base tick from the value.
+        long minTicks = Math.min(values.ticks(1), halfTicks);
         long bidTicks =
                 Math.floorDiv(values.futureMicros(), month.tickMicros()) - Math.max(minTicks, halfTicks + skewTicks());
         long askTicks =
@@ -122,7 +122,7 @@ final class QuotedFuture {
         long furtherTicks = side.sign() * (priceTicks - own.priceTicks());
         boolean isRight = wantedLots == 0
                 ? !own.isWorking()
-                : own.lots() == wantedLots && furtherTicks >= 0 && furtherTicks <= settings.slackTicks();
+                : own.lots() == wantedLots && furtherTicks >= 0 && furtherTicks <= values.ticks(settings.slackTicks());
         if (isRight || own.isBusy()) {
             return UNCHANGED;
         }

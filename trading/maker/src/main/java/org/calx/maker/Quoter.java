@@ -37,10 +37,10 @@ final class Quoter {
         if (pipeline != null) {
             errorTicks = Math.max(errorTicks, QuotePipeline.PRICE_ERROR_TICKS);
         }
-        width.least = (float) Math.max(errorTicks, month.widening() * settings.leastHalfTicks() / 2.0);
+        width.least = (float) Math.max(errorTicks, month.widening() * values.ticks(settings.leastHalfTicks()) / 2.0);
         width.perDelta =
                 (float) (month.widening() * settings.hedgeCost() * values.halfSpreadTicksAt(bidTicks, askTicks));
-        width.slackTicks = Math.clamp(settings.slackTicks(), 0, SideRows.MOST);
+        width.slackTicks = Math.clamp(values.ticks(settings.slackTicks()), 0, SideRows.MOST);
         // The chip takes its forward straight from the book.
         boolean usesChip = pipeline != null && values.isPlain();
         if (!usesChip || !quoteInHardware(month, bidTicks, askTicks, rows, settings)) {
@@ -69,7 +69,11 @@ final class Quoter {
         MonthValues values = month.values;
         double valueTicks = values.forward(Picture.Month.NO_PRICE, Picture.Month.NO_PRICE) / values.tickSize();
         pipeline.setFuture(
-                bidTicks, askTicks, settings.widestSpreadTicks(), valueTicks, values.forward() / values.tickSize());
+                bidTicks,
+                askTicks,
+                values.ticks(settings.widestSpreadTicks()),
+                valueTicks,
+                values.forward() / values.tickSize());
         pipeline.setWidth(
                 width.least,
                 month.widening() * settings.hedgeCost(),

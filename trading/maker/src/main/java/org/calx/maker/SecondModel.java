@@ -20,7 +20,7 @@ final class SecondModel {
                 most = Math.max(most, Math.abs(month.values().price(i) - value(month, i)));
             }
         }
-        return most / month.tickSize();
+        return most / month.tickSize() / month.ticks(1);
     }
 
     /** The time is 1, as only the whole deviation counts. A mark without time value gives the payoff. */

@@ -26,13 +26,12 @@ final class StaleBooks {
             int id = month.instrumentId();
             boolean isNarrow = month.bidTicks() != Month.NO_PRICE
                     && month.askTicks() != Month.NO_PRICE
-                    && month.askTicks() - month.bidTicks() <= widestSpreadTicks;
+                    && month.askTicks() - month.bidTicks() <= widestSpreadTicks * anchor.baseTicks();
             Book current = new Book(month.bidTicks(), month.askTicks(), anchor.indexMicros());
             Book old = before.get(id);
             boolean isRenewed = old == null
                     || isNarrow && old.bidTicks() != current.bidTicks() && old.askTicks() != current.askTicks();
-            long movedMicros =
-                    old == null || isRenewed ? 0 : movedMidMicros(old, anchor.indexMicros(), month.tickMicros());
+            long movedMicros = old == null || isRenewed ? 0 : movedMidMicros(old, anchor, month.tickMicros());
             if (old != null && movedMicros > 0) {
                 books.put(id, old);
                 forwardsMicros.put(id, isNarrow ? movedMicros : anchor.indexMicros());
@@ -47,12 +46,13 @@ final class StaleBooks {
         return forwardsMicros.getOrDefault(month.instrumentId(), 0L);
     }
 
-    /** The old middle after the index's move, less what it had anticipated; 0 if that is within a tick of where it was. */
-    private static long movedMidMicros(Book old, long indexMicros, long tickMicros) {
+    /** The old middle after the index's move, less what it had anticipated; 0 if that is within a base tick of where it was. */
+    private static long movedMidMicros(Book old, Anchor anchor, long tickMicros) {
+        long indexMicros = anchor.indexMicros();
         long midMicros = (old.bidTicks() + old.askTicks()) * tickMicros / 2;
         long premiumMicros = midMicros - old.indexMicros();
         long movedMicros = indexMicros
                 + Math.clamp(midMicros - indexMicros, Math.min(0, premiumMicros), Math.max(0, premiumMicros));
-        return Math.abs(movedMicros - midMicros) > tickMicros ? movedMicros : 0;
+        return Math.abs(movedMicros - midMicros) > anchor.baseTicks() * tickMicros ? movedMicros : 0;
     }
 }

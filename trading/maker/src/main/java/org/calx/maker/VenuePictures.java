@@ -150,8 +150,10 @@ final class VenuePictures implements EventReader {
                         account.coverMicros(currency) - cash.heldMicros(currency),
                         month -> lotMicros.computeIfAbsent(future(month), cash::lotMicros),
                         month -> model.indexValueMicros(future(month), mirror.listings()))
-                .withFixings(month -> fixingMicros(future(month)), month -> averaging(future(month))
-                        .fixedMicros());
+                .withFixings(
+                        month -> fixingMicros(future(month)),
+                        month -> averaging(future(month)).fixedMicros(),
+                        month -> future(month).product.baseTicks());
     }
 
     private static long fixingMicros(InstrumentView future) {

@@ -150,6 +150,12 @@ class FutureQuotesTest {
     }
 
     @Test
+    void theHalfSpreadCountsBaseTicks() {
+        anchor = new Anchor(2_500_000, 100, 0, 0, 10);
+        assertThat(decide()).containsExactly("place 1 BUY 10 at 230", "place 1 SELL 10 at 270");
+    }
+
+    @Test
     void theModeCannotChangeWhileQuotesRest() {
         assertThatExceptionOfType(WrongParameter.class)
                 .isThrownBy(() -> Parameters.change(settings, Map.of("futures.on", "false")))

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The chain is marked at 60 %. */
 class ValuationTest {
@@ -32,7 +35,7 @@ class ValuationTest {
     void onlyTheOpenPartOfAnAverageMoves() {
         value(month(), AT_MARK);
         strategy.change(Chain.settings("volatility=0.6", "mark-weight=0"));
-        Anchor anchor = new Anchor(2_500_000, 100, 2_500_000, 2_300_000);
+        Anchor anchor = new Anchor(2_500_000, 100, 2_500_000, 2_300_000, 1);
         MonthValues values = value(month(), anchor);
         assertThat(values.values().price(0)).isCloseTo(0.25, within(1e-6));
         assertThat(values.values().price(CALL_ROW)).isCloseTo(0.023847, within(1e-6));
@@ -64,8 +67,27 @@ class ValuationTest {
         assertThat(value(month().with(mixed), AT_MARK).volatility(CALL_ROW)).isGreaterThan(0.7);
     }
 
+    @Test
+    void settingsCountBaseTicksInQuotesHedgesAndRecordings(@TempDir Path folder) throws IOException {
+        chain.futureLots = 10;
+        Picture picture = picture(month(), new Anchor(2_500_000, 100, 2_500_000, 0, 10));
+        List<Decision> decisions = strategy.decide(picture);
+        MakerSettings tenfold = Chain.settings(
+                "least-half-ticks=30", "slack-ticks=10", "widest-spread-ticks=200", "hedge-slip-ticks=20");
+
+        assertThat(decisions)
+                .isEqualTo(new Strategy(tenfold).decide(picture(month(), AT_MARK)))
+                .anyMatch(Decision.Take.class::isInstance)
+                .anyMatch(Decision.Place.class::isInstance);
+        Path file = folder.resolve("recording.txt");
+        try (Recording recording = Recording.create(file, Chain.settings(), List.of())) {
+            recording.add(picture, decisions);
+        }
+        assertThat(Replay.of(file)).isEqualTo(new Replay(1, decisions.size(), ""));
+    }
+
     private static Anchor index(long micros) {
-        return new Anchor(micros, 100, micros, 0);
+        return new Anchor(micros, 100, micros, 0, 1);
     }
 
     private Month month() {

@@ -81,7 +81,9 @@ public final class MarkedOptions implements OptionFigures {
     private static long worthMicros(InstrumentView future) {
         Map.Entry<Long, Long> bid = future.book.best(Side.BUY);
         Map.Entry<Long, Long> ask = future.book.best(Side.SELL);
-        boolean isNear = bid != null && ask != null && ask.getKey() - bid.getKey() <= WIDEST_SPREAD_TICKS;
+        boolean isNear = bid != null
+                && ask != null
+                && ask.getKey() - bid.getKey() <= WIDEST_SPREAD_TICKS * future.product.baseTicks();
         return isNear ? (bid.getKey() + ask.getKey()) * MarketModel.tickMicros(future) / 2 : future.markMicros();
     }
 }

@@ -87,7 +87,7 @@ final class ProductCurve {
         seriesPricedAt.clear();
         // A perpetual's premium is paid as funding, so it must be proved again each day.
         int evidenceDays = instrument.spec.perpetual() == null ? rules.evidenceDays() : 1;
-        points.put(instrument, new CurvePoint(rules, parties, product.spec.tickMicros(), maxSpreadTicks, evidenceDays));
+        points.put(instrument, new CurvePoint(rules, parties, product.baseTickMicros(), maxSpreadTicks, evidenceDays));
         contracts.add(instrument);
         resume(instrument);
     }

@@ -131,7 +131,7 @@ final class Publication {
     }
 
     private boolean hasChanged(InstrumentView instrument, CurvePrice price) {
-        long minMoveMicros = settings.leastMoveTicks() * MarketModel.tickMicros(instrument);
+        long minMoveMicros = settings.leastMoveTicks() * instrument.product.baseTickMicros();
         if (instrument.spec.isOption() && curves.point(instrument).quotes().hasOrders()) {
             minMoveMicros = Math.ceilDiv(minMoveMicros, OPTION_STEPS_PER_TICK);
         }
@@ -206,7 +206,7 @@ final class Publication {
         double whole =
                 future.product.marginedPriceMicros(future, markMicros) / MICROS * model.scanPermille(future) / PERMILLE;
         return Math.max(
-                MarketModel.tickMicros(future) / MICROS,
+                future.product.baseTickMicros() / MICROS,
                 whole * MonthDays.of(future).openShare());
     }
 
@@ -222,7 +222,7 @@ final class Publication {
                             .anyMatch(i -> Math.abs(losses[i] - inForce[i]) > Math.abs(inForce[i]) / IDLE_LAG_ONE_IN)
                     : !Arrays.equals(losses, inForce);
         }
-        long least = settings.leastMoveTicks() * MarketModel.tickMicros(instrument) * instrument.spec.unitsPerLot();
+        long least = settings.leastMoveTicks() * instrument.product.baseTickMicros() * instrument.spec.unitsPerLot();
         for (int scenario = 0; scenario < losses.length; scenario++) {
             if (Math.abs(losses[scenario] - inForce[scenario]) >= least) {
                 return true;

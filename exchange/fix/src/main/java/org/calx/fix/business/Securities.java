@@ -102,6 +102,9 @@ final class Securities {
     private void describe(Reply entry, InstrumentView instrument) {
         InstrumentSpec spec = instrument.spec;
         ProductSpec product = instrument.product.spec;
+        String baseTick = instrument.product.baseTicks() == 1
+                ? ""
+                : " base-tick=" + Reply.decimal(instrument.product.baseTickMicros());
         entry.set(Tag.SYMBOL, spec.symbol())
                 .set(Tag.SECURITY_TYPE, securityType(instrument))
                 .set(Tag.SECURITY_GROUP, product.code())
@@ -113,7 +116,7 @@ final class Securities {
                 // FIX 4.4 has no field for the tick, and no version has one for a clock that is not the time of day.
                 .set(
                         Tag.TEXT,
-                        "tick=" + Reply.decimal(product.tickMicros()) + " venue-time="
+                        "tick=" + Reply.decimal(product.tickMicros()) + baseTick + " venue-time="
                                 + Frames.timestamp(Instant.ofEpochSecond(
                                         0, desk.mirror().venue().venueTimeNs(desk.nowNs()))));
         if (spec.isOption()) {

@@ -62,6 +62,9 @@ final class InstrumentTypes {
             @Field(value = "Minimum price step.", unit = Units.PRICE)
             BigDecimal tickSize,
 
+            @Field(value = "The tick that settings count, if it is not `tick_size`.", unit = Units.PRICE)
+            Optional<BigDecimal> baseTickSize,
+
             @Field("Always empty: the tick does not depend on the price.")
             List<JsonNode> tickSizeSteps,
 

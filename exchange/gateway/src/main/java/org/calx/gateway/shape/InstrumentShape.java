@@ -57,6 +57,9 @@ public final class InstrumentShape {
             json.put("payment_days", product.paymentDays());
         }
         json.putArray("tick_size_steps");
+        if (product.baseTicks() > 1) {
+            json.put("base_tick_size", Json.micros(product.baseTickMicros()));
+        }
         if (product.blockRules().areOffered()) {
             json.put("block_trade_min_trade_amount", product.blockRules().minimumLots());
         }

@@ -95,7 +95,9 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
 
     /** The limit that the web page gives an order, so that a small move does not make it miss. The cash must cover it. */
     private long limitTicks(long worstTicks) {
-        long leewayTicks = Math.max(MIN_LEEWAY_TICKS, Math.ceilDiv(Math.abs(worstTicks) * LEEWAY_PERCENT, 100));
+        long baseTicks = futures.getFirst().product.baseTicks();
+        long leewayTicks = baseTicks
+                * Math.max(MIN_LEEWAY_TICKS, Math.ceilDiv(Math.abs(worstTicks) * LEEWAY_PERCENT, 100 * baseTicks));
         return side == Side.BUY ? worstTicks + leewayTicks : Math.max(1, worstTicks - leewayTicks);
     }
 
@@ -106,7 +108,8 @@ record HedgeWays(AccountView account, List<InstrumentView> futures, Side side, l
         for (InstrumentView future : futures) {
             long micros = book.waitedMicros(future, side, lots);
             long signedMicros = side.sign() * micros + Figures.times(micros, HouseBook.WAITING_ALLOWANCE_BPS);
-            orders.add(new HypotheticalOrder(future, side, side.sign() * Math.ceilDiv(signedMicros, tickMicros), lots));
+            long ticks = future.product.baseTicks() * Math.ceilDiv(signedMicros, future.product.baseTickMicros());
+            orders.add(new HypotheticalOrder(future, side, side.sign() * ticks, lots));
         }
         long sumTicks = orders.stream().mapToLong(HypotheticalOrder::priceTicks).sum();
         return ofOrders(

@@ -114,7 +114,7 @@ final class MovedMonth {
 
     private CashNeed at(long priceMicros, long rateBps, long multiplierBps) {
         long rangeMicros = Math.max(
-                valueMicros(1, future.product.spec.tickMicros()),
+                valueMicros(1, future.product.baseTickMicros()),
                 Figures.times(marginedValueMicros(priceMicros), rateBps));
         long lotMarginMicros = Figures.times(rangeMicros, multiplierBps);
         long marginMicros = Math.multiplyExact(Math.abs(futureLots), lotMarginMicros);
@@ -155,8 +155,7 @@ final class MovedMonth {
     /** A cash-settled option covers its own risk, except for a multiplier. Any other can become a future at its strike. */
     private long boughtMicros(InstrumentView option, long priceMicros, long lotMarginMicros, long rangeMicros) {
         if (option.exerciseStyle() == null) {
-            return Math.max(0, lotMarginMicros - rangeMicros)
-                    + valueMicros(LAG_TICKS, option.product.spec.tickMicros());
+            return Math.max(0, lotMarginMicros - rangeMicros) + valueMicros(LAG_TICKS, option.product.baseTickMicros());
         }
         OptionTerms terms = option.spec.option();
         long lossMicros = Math.abs(priceMicros - terms.strikeMicros())

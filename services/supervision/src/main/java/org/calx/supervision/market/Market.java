@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.calx.annotation.Internal;
 import org.calx.api.event.ExchangeEvent.BlockTraded;
 import org.calx.api.event.ExchangeEvent.HedgerSet;
 import org.calx.api.event.ExchangeEvent.ImageBalance;
@@ -32,6 +33,7 @@ import org.calx.api.event.ExchangeEvent.OrderWaiting;
 import org.calx.api.event.ExchangeEvent.PositionChanged;
 import org.calx.api.event.ExchangeEvent.Posted;
 import org.calx.api.event.ExchangeEvent.ProductDefined;
+import org.calx.api.event.ExchangeEvent.ProductParametersSet;
 import org.calx.api.event.ExchangeEvent.QuoteAnswered;
 import org.calx.api.event.ExchangeEvent.RequirementChanged;
 import org.calx.api.event.ExchangeEvent.SettlementPriceSet;
@@ -134,6 +136,13 @@ public final class Market implements Stateful {
     public MarketPhase phase(Book book) {
         MarketPhaseChanged changed = standing.get(MarketPhaseChanged.class, book.product.marketId());
         return changed == null || changed.phase() == null ? MarketPhase.CLOSED : changed.phase();
+    }
+
+    /** The ticks in a base tick of the instrument's product, which the rules' thresholds count. */
+    @Internal
+    public int baseTicks(Book book) {
+        ProductParametersSet set = standing.get(ProductParametersSet.class, book.product.productId());
+        return set == null ? 1 : set.parameters().baseTicks();
     }
 
     /** Whether the account is an approved hedger in the instrument's product. */

@@ -155,7 +155,7 @@ final class Marking implements Conduct, Stateful {
         double othersMid =
                 own.lots == total.lots ? without : (total.midValueTicks - own.midValueTicks) / (total.lots - own.lots);
         double pushed = (own.valueTicks - othersMid * own.lots) / total.lots;
-        if (Math.abs(moved) >= MIN_TRADED_TICKS
+        if (Math.abs(moved) >= MIN_TRADED_TICKS * watch.market.baseTicks(book)
                 && own.netLots * moved > 0
                 && Math.min(gain, book.worth(pushed, held)) >= watch.get(Threshold.MARKING_GAIN)
                 && gain >= GAIN_TO_COST * overpaid) {
@@ -193,7 +193,7 @@ final class Marking implements Conduct, Stateful {
                 .ifPresent(next -> {
                     double moved = (best.priceTicks - next.priceTicks) / 2.0;
                     long held = book.groupPosition(best.groupId);
-                    if (Math.abs(moved) >= MIN_TICKS
+                    if (Math.abs(moved) >= MIN_TICKS * watch.market.baseTicks(book)
                             && book.worth(moved, held) >= watch.get(Threshold.MARKING_GAIN)
                             && Math.abs(held) >= 50 * best.remainingLots) {
                         watch.raise(
@@ -223,7 +223,8 @@ final class Marking implements Conduct, Stateful {
                 double fixings = Math.max(1, (spec.lastFixingDay() - spec.firstFixingDay() + 1) * 5.0 / 7);
                 double moved = (double) (e.fixingMicros() - e.withoutMicros()) / book.product.tickMicros();
                 double gain = book.worth(moved / fixings, book.groupPosition(groupId));
-                if (Math.abs(moved) >= MIN_TICKS && gain * fixings >= watch.get(Threshold.MARKING_GAIN)) {
+                if (Math.abs(moved) >= MIN_TICKS * watch.market.baseTicks(book)
+                        && gain * fixings >= watch.get(Threshold.MARKING_GAIN)) {
                     watch.raise(
                             "marking_the_index",
                             groupId,

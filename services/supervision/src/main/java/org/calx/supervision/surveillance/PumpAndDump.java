@@ -151,7 +151,8 @@ final class PumpAndDump implements Conduct, Stateful {
     private void unloaded(Run run, Fill fill, Bar bar) {
         double cost = (double) run.costTicks / run.lots;
         double gain = ((double) run.proceedsTicks / run.unloadedLots - cost) * run.side.sign();
-        double move = Math.max(MIN_TICKS, watch.get(Threshold.PUMP_MOVE) * Math.abs(cost));
+        double move = Math.max(
+                MIN_TICKS * watch.market.baseTicks(fill.book()), watch.get(Threshold.PUMP_MOVE) * Math.abs(cost));
         boolean pushed = run.pushes.count >= MIN_PUSHES
                 && run.pushedTicks >= move
                 && gain >= move / 2

@@ -52,7 +52,10 @@ final class Sizes implements Conduct, Stateful {
         double through = (priceTicks - book.markTicks()) * side.sign();
         if (book.isOutright()
                 && priceTicks != 0
-                && through >= Math.max(MIN_TICKS, watch.get(Threshold.FAT_FINGER_MOVE) * Math.abs(book.markTicks()))) {
+                && through
+                        >= Math.max(
+                                MIN_TICKS * watch.market.baseTicks(book),
+                                watch.get(Threshold.FAT_FINGER_MOVE) * Math.abs(book.markTicks()))) {
             watch.raise(
                     "fat_finger",
                     groupId,

@@ -108,7 +108,8 @@ final class Spoofing implements Conduct, Stateful {
 
     @Override
     public void amended(Order order, long priceTicks, long remainingLots) {
-        boolean away = (order.priceTicks - priceTicks) * order.side.sign() >= AWAY_TICKS;
+        boolean away = (order.priceTicks - priceTicks) * order.side.sign()
+                >= (long) AWAY_TICKS * watch.market.baseTicks(order.book);
         if (order.resting && (away || remainingLots * BLATANT_RATIO <= order.shownLots)) {
             withdrawn(order);
         }

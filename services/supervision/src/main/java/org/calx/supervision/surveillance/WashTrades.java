@@ -100,7 +100,8 @@ final class WashTrades implements Conduct, Stateful {
         Link first = ring.getFirst();
         for (Link next : salesOf(ring.getLast().buy)) {
             if (Math.abs(next.buy.lots() - first.buy.lots()) <= SIZE_TOLERANCE * first.buy.lots()
-                    && Math.abs(next.buy.priceTicks() - first.buy.priceTicks()) <= 1
+                    && Math.abs(next.buy.priceTicks() - first.buy.priceTicks())
+                            <= watch.market.baseTicks(first.buy.book())
                     && watch.isRecent(next.buy.timeNs(), Threshold.RING_SECONDS)
                     && !hasBuyer(ring, next.buy.groupId())) {
                 ring.add(next);
@@ -145,7 +146,9 @@ final class WashTrades implements Conduct, Stateful {
         Book book = link.buy.book();
         double overpaid = link.buy.priceTicks() - book.markTicks();
         if (!book.isOutright()
-                || Math.abs(overpaid) < Math.max(OFF_MARK_TICKS, OFF_MARK * Math.abs(book.markTicks()))) {
+                || Math.abs(overpaid)
+                        < Math.max(
+                                OFF_MARK_TICKS * watch.market.baseTicks(book), OFF_MARK * Math.abs(book.markTicks()))) {
             return;
         }
         int loser = (overpaid > 0 ? link.buy : link.sell).groupId();

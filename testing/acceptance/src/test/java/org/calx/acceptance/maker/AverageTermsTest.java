@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.calx.api.client.ExchangeClient;
 import org.calx.api.client.OrderRequest;
 import org.calx.app.config.MakerFile;
 import org.calx.fix.FixAcceptor;
 import org.calx.fix.FixSettings;
 import org.calx.maker.CalxVenue;
+import org.calx.maker.Decision;
 import org.calx.maker.MakerSettings;
 import org.calx.maker.Picture;
 import org.calx.maker.QuoteProtection;
@@ -23,8 +25,10 @@ import org.calx.margin.ScenarioArray;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
 import org.calx.model.InstrumentSpec;
+import org.calx.model.OperatorCommand;
 import org.calx.model.OptionTerms;
 import org.calx.model.OptionType;
+import org.calx.model.ProductParameters;
 import org.calx.model.Side;
 import org.calx.risk.publish.MarkedOptions;
 import org.calx.testkit.gateway.GatewayVenue;
@@ -37,13 +41,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** On every connection, the maker reads the venue's own volatility from the price of an option whose month is partly fixed. */
+/** On every connection, the maker reads the venue's own volatility from the price of an option whose month is partly fixed, and counts its base tick. */
 @Tag("system")
 class AverageTermsTest {
     private static final int FUTURE = 9;
     private static final int CALL = 10;
     private static final int UNITS = 730;
     private static final long PREMIUM_TICKS = 2;
+    private static final long BASE_TICKS = 10;
     private static final long TICK_MICROS = 10_000;
 
     @TempDir
@@ -75,6 +80,9 @@ class AverageTermsTest {
         OptionTerms terms = new OptionTerms(FUTURE, OptionType.CALL, 2_500_000);
         venue.startClockAtFirstDay();
         venue.listOptions();
+        long spreadTicks = BASE_TICKS * ProductParameters.SETTLEMENT_SPREAD_BASE_TICKS;
+        venue.done(venue.operator.order(new OperatorCommand.SetProductParameters(
+                new ProductParameters(1, 0, 0, 0, 50, 10, 500, 1_000, 0, spreadTicks, 10, TimeUnit.HOURS.toNanos(1)))));
         for (InstrumentSpec spec : List.of(
                 new InstrumentSpec(FUTURE, "H100-30NOV26", 1, first, last, last, UNITS, 2_500_000),
                 new InstrumentSpec(
@@ -137,7 +145,12 @@ class AverageTermsTest {
         assertThat(terms.fixedMicros()).isPositive();
         PortCounter.until(() -> port.poll(System.nanoTime()), () -> port.isReady() && hasTerms(port.take(0), terms));
         Strategy strategy = new Strategy(MakerSettings.usual(PortCounter.PRODUCTS));
-        strategy.decide(port.take(0));
+        // A future without a book counts as 20 base ticks wide, and the hedge costs half of that for each lot of delta.
+        assertThat(strategy.decide(port.take(0)))
+                .filteredOn(Decision.Place.class::isInstance)
+                .extracting(place -> ((Decision.Place) place).priceTicks())
+                .isNotEmpty()
+                .allMatch(ticks -> ticks > PREMIUM_TICKS + 2 * BASE_TICKS);
         double volatility = model.of(call).markVolatility();
         assertThat(strategy.desk().months().getFirst().options().getFirst().marked())
                 .isCloseTo(volatility, within(1e-5));

@@ -12,6 +12,7 @@ import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.Client;
 import org.calx.acceptance.simulator.venue.SimulatedVenue;
 import org.calx.report.Seeds;
@@ -35,6 +36,11 @@ abstract class HouseStory {
 
     /** Starts on 28 September. From each following day, seven simulated sources ask the next of these prices; without any, they fall silent before that day. */
     void open(double... later) throws IOException {
+        open("v", List.of("--maker", 1_250_000), later);
+    }
+
+    /** The same with other options of {@code calx init}. */
+    void open(String folder, List<Object> options, double... later) throws IOException {
         StringBuilder csv = new StringBuilder("date,model,provider,price,unit\n");
         for (int day = -35; day < (later.length == 0 ? 0 : 40); day++) {
             double price = day < 1 ? 2.5 : later[Math.min(day, later.length) - 1];
@@ -47,16 +53,14 @@ abstract class HouseStory {
                         price + (source - 3) / 100.0));
             }
         }
+        Path prices = Files.writeString(temp.resolve("prices.csv"), csv);
+        accounts = 0;
         venue = SimulatedVenue.create(
                 Seeds.get(),
-                temp.resolve("v"),
+                temp.resolve(folder),
                 Instant.parse("2026-09-28T12:00:00Z"),
-                "--time-zone",
-                "UTC",
-                "--maker",
-                1_250_000,
-                "--prices",
-                Files.writeString(temp.resolve("prices.csv"), csv));
+                Stream.concat(Stream.of("--time-zone", "UTC", "--prices", prices), options.stream())
+                        .toArray());
         venue.settle();
     }
 

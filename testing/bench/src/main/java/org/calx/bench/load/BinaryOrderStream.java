@@ -16,12 +16,12 @@ import org.calx.sdk.binary.Side;
 
 /** Paced orders through the SDK's binary client. A trader reads its answers at its next turn, so they are counted and not timed. */
 final class BinaryOrderStream implements PacedOrders, BinaryListener {
-    private static final long PRICE_TICKS = 250;
     private static final int SESSION = 1;
     private static final int HEARTBEAT_SECONDS = 60;
 
     private final List<BinaryOrders> traders = new ArrayList<>();
     private final int instrumentId;
+    private final long priceTicks;
     private final int batchOrders;
     private final long intervalNs;
     private final long startNs;
@@ -32,8 +32,10 @@ final class BinaryOrderStream implements PacedOrders, BinaryListener {
     private volatile boolean isClosed;
     private volatile String firstError = "";
 
-    BinaryOrderStream(String address, List<Credentials> keys, int instrumentId, int perSecond, int batchOrders) {
+    BinaryOrderStream(
+            String address, List<Credentials> keys, int instrumentId, long priceTicks, int perSecond, int batchOrders) {
         this.instrumentId = instrumentId;
+        this.priceTicks = priceTicks;
         this.batchOrders = batchOrders;
         for (Credentials key : keys) {
             BinaryLogon logon = BinaryLogon.of(key, SESSION).withHeartbeat(HEARTBEAT_SECONDS);
@@ -63,7 +65,7 @@ final class BinaryOrderStream implements PacedOrders, BinaryListener {
                 trader.newOrder()
                         .instrumentId(instrumentId)
                         .side(side)
-                        .priceTicks(PRICE_TICKS)
+                        .priceTicks(priceTicks)
                         .quantityLots(1);
                 trader.send();
             }

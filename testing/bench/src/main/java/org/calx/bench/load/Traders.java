@@ -129,8 +129,14 @@ public final class Traders {
                         key.path("client_secret").asString()))
                 .toList();
         int instrumentId = future.path("instrument_id").asInt();
+        long priceTicks = Math.round(2.50 / future.path("tick_size").asDouble());
         return new BinaryOrderStream(
-                address, credentials, instrumentId, perSecond, Math.ceilDiv(perSecond, MAX_WRITES_PER_SECOND));
+                address,
+                credentials,
+                instrumentId,
+                priceTicks,
+                perSecond,
+                Math.ceilDiv(perSecond, MAX_WRITES_PER_SECOND));
     }
 
     /** Sends orders over WebSockets for a time, and waits for their answers. */

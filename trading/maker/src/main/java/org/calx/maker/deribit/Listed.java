@@ -63,6 +63,11 @@ final class Listed implements ListedInstrument {
     }
 
     @Override
+    public long baseTickMicros() {
+        return contract.baseTickMicros();
+    }
+
+    @Override
     public long tickMicros() {
         return grid.tick().movePointRight(MICRO_DIGITS).longValueExact();
     }

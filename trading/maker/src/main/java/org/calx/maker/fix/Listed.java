@@ -18,6 +18,7 @@ final class Listed implements ListedInstrument {
 
     final Book book;
     final BigDecimal tick;
+    private final long baseTickMicros;
     private final int id;
 
     private final String product;
@@ -38,6 +39,7 @@ final class Listed implements ListedInstrument {
         this.id = id;
         product = row.product();
         tick = row.tick(ticks.get(product));
+        baseTickMicros = row.baseTick().movePointRight(MICRO_DIGITS).longValue();
         expiryMs = row.expiryMs();
         units = row.unitsPerLot();
         isOption = row.isOption();
@@ -103,6 +105,11 @@ final class Listed implements ListedInstrument {
     @Override
     public long expiryMs() {
         return expiryMs;
+    }
+
+    @Override
+    public long baseTickMicros() {
+        return baseTickMicros;
     }
 
     @Override

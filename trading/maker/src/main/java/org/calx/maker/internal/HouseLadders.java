@@ -160,6 +160,7 @@ final class HouseLadders {
                 long valueTicks = prices.valueTicks(future, side);
                 long distanceTicks = Math.ceilDiv(valueTicks * HouseBook.NO_WAIT_BPS, HouseBook.WHOLE_BPS);
                 ticks = valueTicks - side.sign() * Math.max(Math.abs(ticks - valueTicks), distanceTicks);
+                ticks = HousePrices.round(future, side, ticks);
             }
             steps.add(lots > 0 && isAllowed(future, ticks) ? new Step(ticks, lots) : Step.NONE);
             leftLots -= lots;
@@ -173,7 +174,9 @@ final class HouseLadders {
         long distanceTicks = HousePrices.halfSpreadTicks(future)
                 + valueTicks * (skewBps + HouseBook.termBps(future)) / HouseBook.WHOLE_BPS;
         DutyDay duty = isBest ? duties.get(future.spec.instrumentId()) : null;
-        return valueTicks - side.sign() * prices.owedHalfTicks(future, duty, distanceTicks);
+        long ticks = valueTicks - side.sign() * prices.owedHalfTicks(future, duty, distanceTicks);
+        // The distance is rounded down, or the quote could break an obligation.
+        return HousePrices.round(future, side.opposite(), ticks);
     }
 
     static boolean isAllowed(InstrumentView future, long ticks) {

@@ -42,17 +42,20 @@ final class HousePrices {
 
     /** The usual distance of a quote from its value. */
     static long halfSpreadTicks(InstrumentView instrument) {
-        return Math.max(
-                MIN_HALF_SPREAD_TICKS,
-                future(instrument).markMicros()
-                        * HouseBook.HALF_SPREAD_BPS
-                        / HouseBook.WHOLE_BPS
-                        / instrument.product.spec.tickMicros());
+        long micros = future(instrument).markMicros() * HouseBook.HALF_SPREAD_BPS / HouseBook.WHOLE_BPS;
+        return instrument.product.baseTicks()
+                * Math.max(MIN_HALF_SPREAD_TICKS, micros / instrument.product.baseTickMicros());
     }
 
-    /** What an option earns and its hedge may pay. The extra tick reaches the futures maker's rounded quote; a hedge that paid more could be milked. */
+    /** Rounds a bid down and an offer up. Futures are quoted in whole base ticks, so that only options' quotes change with each tick. */
+    static long round(InstrumentView instrument, Side side, long ticks) {
+        long stepTicks = instrument.underlying() == null ? instrument.product.baseTicks() : 1;
+        return side.sign() * Math.floorDiv(side.sign() * ticks, stepTicks) * stepTicks;
+    }
+
+    /** What an option earns and its hedge may pay. The extra base tick reaches the futures maker's rounded quote; a hedge that paid more could be milked. */
     static long optionHalfSpreadTicks(InstrumentView instrument) {
-        return halfSpreadTicks(instrument) + 1;
+        return halfSpreadTicks(instrument) + instrument.product.baseTicks();
     }
 
     /** The highest price at which buying, or the lowest at which selling, gives nothing away. */
@@ -61,9 +64,10 @@ final class HousePrices {
                 ? values.safeMicros(instrument, side)
                 : Math.round(optionValue(instrument).price() * Currency.MICROS);
         long tickMicros = instrument.product.spec.tickMicros();
-        return side == Side.BUY
+        long ticks = side == Side.BUY
                 ? Math.floorDiv(Math.min(instrument.markMicros(), indexMicros), tickMicros)
                 : Math.ceilDiv(Math.max(instrument.markMicros(), indexMicros), tickMicros);
+        return round(instrument, side, ticks);
     }
 
     /** The lots of its future that one lot moves like. */

@@ -73,7 +73,7 @@ final class HouseStrips {
             costTicks += (side == Side.BUY ? quote.bidTicks() : quote.askTicks()) * month.spec.unitsPerLot();
         }
         int units = future.spec.unitsPerLot();
-        long ticks = side == Side.BUY ? Math.floorDiv(costTicks, units) : Math.ceilDiv(costTicks, units);
+        long ticks = HousePrices.round(future, side, side.sign() * Math.floorDiv(side.sign() * costTicks, units));
         return lots > 0 && HouseLadders.isAllowed(future, ticks) ? new Step(ticks, lots) : Step.NONE;
     }
 }

@@ -188,6 +188,11 @@ final class Listed implements ListedInstrument {
     }
 
     @Override
+    public long baseTickMicros() {
+        return contract.baseTickMicros();
+    }
+
+    @Override
     public long tickMicros() {
         return tickMicros;
     }

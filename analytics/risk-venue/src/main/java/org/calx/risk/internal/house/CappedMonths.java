@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.calx.model.InstrumentNames;
 import org.calx.model.PayoffTerms;
-import org.calx.model.ProductSpec;
 import org.calx.model.internal.CappedTerms;
 import org.calx.view.AccountView;
 import org.calx.view.InstrumentView;
@@ -86,11 +85,10 @@ public record CappedMonths(List<InstrumentView> futures, PayoffTerms terms) {
         return futures.getFirst().product;
     }
 
-    /** The name of a month, with the band's centre in ticks: {@code H100.CAP250-29JAN27}. */
+    /** The name of a month, with the band's centre in base ticks: {@code H100.CAP250-29JAN27}. */
     public String symbol(InstrumentView future) {
-        ProductSpec product = future.product.spec;
         return InstrumentNames.monthFuture(
-                product.code() + ".CAP" + CappedTerms.centreMicros(terms) / product.tickMicros(),
+                future.product.spec.code() + ".CAP" + CappedTerms.centreMicros(terms) / future.product.baseTickMicros(),
                 LocalDate.ofEpochDay(future.spec.lastTradingDay()));
     }
 

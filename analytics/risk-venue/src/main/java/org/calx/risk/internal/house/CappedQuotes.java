@@ -35,7 +35,7 @@ public record CappedQuotes(
     /** The band at which the customer's largest loss is just within the cap's share of its fixed rent. */
     public CappedMonths band(List<InstrumentView> futures) {
         InstrumentView first = futures.getFirst();
-        double ticks = (double) book.values.latestMicros(first) / first.product.spec.tickMicros();
+        double ticks = (double) book.values.latestMicros(first) / first.product.baseTickMicros();
         long middle = Math.round(StrictMath.log(Math.max(1, ticks)) / StrictMath.log(GRID));
         long below = middle - GRID_REACH;
         long above = middle + GRID_REACH;
@@ -55,14 +55,14 @@ public record CappedQuotes(
         InstrumentView first = futures.getFirst();
         long ticks = Math.max(1, Math.round(StrictMath.pow(GRID, step)));
         return new CappedMonths(
-                futures, CappedTerms.of(ticks * first.product.spec.tickMicros(), first.spec.unitsPerLot()));
+                futures, CappedTerms.of(ticks * first.product.baseTickMicros(), first.spec.unitsPerLot()));
     }
 
-    /** The premium of a lot, the same in each month and in whole ticks. It includes the house's own fee. */
+    /** The premium of a lot, the same in each month and in whole base ticks. It includes the house's own fee. */
     public long premiumMicros(CappedMonths months) {
         long worseMicros = Math.max(
                 side.sign() * meanMicros(months, LOW_VOLATILITY), side.sign() * meanMicros(months, HIGH_VOLATILITY));
-        long tickMicros = months.product().spec.tickMicros();
+        long tickMicros = months.product().baseTickMicros();
         long ticks = side.sign()
                 * Math.ceilDiv(worseMicros + months.product().parameters().highestFeeMicrosPerLot(), tickMicros);
         return Math.max(1, Math.min(ticks, months.terms().capMicros() / tickMicros)) * tickMicros;

@@ -24,6 +24,7 @@ public record Security(Fields row) {
     private static final Set<String> OTHER_TYPES = Set.of("MLEG", "OOC");
 
     private static final Pattern VENUE_TIME = Pattern.compile("\\bvenue-time=(\\S+)");
+    private static final Pattern BASE_TICK = Pattern.compile("\\bbase-tick=(\\d{1,9}(\\.\\d{1,6})?)");
 
     public Names names() {
         return Names.of(row);
@@ -79,6 +80,12 @@ public record Security(Fields row) {
             throw new MisfitException(tag, row.text(tag), "not above 0");
         }
         return row.decimal(tag);
+    }
+
+    /** The tick that settings count, at a Calx venue that states one; else 0. */
+    public BigDecimal baseTick() {
+        Matcher tick = BASE_TICK.matcher(row.text(Tag.TEXT));
+        return tick.find() ? new BigDecimal(tick.group(1)) : BigDecimal.ZERO;
     }
 
     /** The contract's size, if the venue gives it. */

@@ -63,6 +63,11 @@ public record Contract(JsonNode row) implements Row {
         return number("tick_size");
     }
 
+    /** The tick that settings count, at a Calx venue that states one; else 0. */
+    public long baseTickMicros() {
+        return micros("base_tick_size");
+    }
+
     /** Its ticks at all prices. */
     public Stream<BigDecimal> ticks() {
         return Stream.concat(Stream.of(this), Row.all(row.path("tick_size_steps"), Contract::new).stream())

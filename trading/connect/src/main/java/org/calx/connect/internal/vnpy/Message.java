@@ -17,6 +17,7 @@ public sealed interface Message {
     /**
      * A contract that was asked for.
      *
+     * @param baseTickMicros the tick that settings count, or 0
      * @param expiryMs 0 if it is not known
      * @param underlying an option's future; empty for any other contract
      */
@@ -24,6 +25,7 @@ public sealed interface Message {
             String symbol,
             String product,
             long tickMicros,
+            long baseTickMicros,
             int unitsPerLot,
             long expiryMs,
             String underlying,

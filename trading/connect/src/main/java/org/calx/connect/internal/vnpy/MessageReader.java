@@ -65,6 +65,7 @@ final class MessageReader {
                 text("symbol"),
                 text("product"),
                 positive("tick"),
+                fields.has("base_tick") ? number("base_tick") : 0,
                 checked(fields.path("size"), "size", size -> size.isInt() && size.intValue() > 0)
                         .intValue(),
                 number("expiry"),
