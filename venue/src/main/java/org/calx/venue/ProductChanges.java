@@ -37,18 +37,17 @@ final class ProductChanges {
             VenueFolder folder, ProductDefinition wanted, ProductSpec spec, ProductView current) {
         ProductChanges plan = new ProductChanges(spec);
         int id = spec.productId();
+        ProductParameters parameters = wanted.parameters(id);
+        int baseTicks = current == null || current.parameters() == null ? parameters.baseTicks() : current.baseTicks();
         if (current == null) {
             plan.changes.add(VenueChange.adding("product " + spec.code(), new OperatorCommand.DefineProduct(spec)));
-        } else if (!current.spec.equals(spec)) {
+        } else if (!current.spec.equals(spec) || baseTicks != parameters.baseTicks()) {
+            List<String> changed = differences(values(current.spec, baseTicks), values(spec, parameters.baseTicks()));
             throw new UserError(
                     ExitCode.CONFLICT,
-                    "%s: the market, class, currency, tick and unit of product %s are fixed (%s); restore them, or define a new product"
-                            .formatted(
-                                    folder.config(),
-                                    spec.code(),
-                                    String.join(", ", differences(values(current.spec), values(spec)))));
+                    "%s: the market, class, currency, ticks and unit of product %s are fixed (%s); restore them, or define a new product"
+                            .formatted(folder.config(), spec.code(), String.join(", ", changed)));
         }
-        ProductParameters parameters = wanted.parameters(id);
         plan.compare(
                 current == null ? null : current.parameters(),
                 parameters,
@@ -139,18 +138,18 @@ final class ProductChanges {
         return lines;
     }
 
-    private static Map<String, String> values(ProductSpec product) {
+    private static Map<String, String> values(ProductSpec product, int baseTicks) {
         return Map.of(
                 "market", "number " + product.marketId(),
                 "class", product.productClass().name(),
                 "currency", product.currency().name(),
                 "tick", money(product.tickMicros()),
+                "base-tick", money(baseTicks * product.tickMicros()),
                 "unit", product.unitName());
     }
 
     private Map<String, String> values(ProductParameters parameters) {
         return Map.of(
-                "base-tick", money(parameters.baseTicks() * spec.tickMicros()),
                 "fees.maker", money(parameters.makerFeeMicrosPerLot()),
                 "fees.taker", money(parameters.takerFeeMicrosPerLot()),
                 "fees.settlement", money(parameters.settlementFeeMicrosPerLot()),

@@ -214,6 +214,7 @@ class VenueUpdateTest {
     @CsvSource(delimiter = '|', textBlock = """
             tick = 0.001,            | tick = 0.01,           | tick: 0.001 -> 0.01
             base-tick = 0.01         | base-tick = 0.005      | must be 1, 10 or 100 times the tick 0.001
+            base-tick = 0.01         | base-tick = 0.1        | base-tick: 0.01 -> 0.1
             accounts = 16384         | accounts = 16000       | capacity cannot be lowered
             accounts = 16384         | accounts = 1000000     | needs runtime.heap
             maker = 0.75             | maker = -2             | fees.maker must be a number from -1.5 to

@@ -68,12 +68,8 @@ final class Quoter {
             QuotedMonth month, long bidTicks, long askTicks, QuoteRows rows, MakerSettings settings) {
         MonthValues values = month.values;
         double valueTicks = values.forward(Picture.Month.NO_PRICE, Picture.Month.NO_PRICE) / values.tickSize();
-        pipeline.setFuture(
-                bidTicks,
-                askTicks,
-                values.ticks(settings.widestSpreadTicks()),
-                valueTicks,
-                values.forward() / values.tickSize());
+        long widestTicks = values.ticks(settings.widestSpreadTicks());
+        pipeline.setFuture(bidTicks, askTicks, widestTicks, valueTicks, values.forward() / values.tickSize());
         pipeline.setWidth(
                 width.least,
                 month.widening() * settings.hedgeCost(),

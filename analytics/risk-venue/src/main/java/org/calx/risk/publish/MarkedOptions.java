@@ -81,9 +81,8 @@ public final class MarkedOptions implements OptionFigures {
     private static long worthMicros(InstrumentView future) {
         Map.Entry<Long, Long> bid = future.book.best(Side.BUY);
         Map.Entry<Long, Long> ask = future.book.best(Side.SELL);
-        boolean isNear = bid != null
-                && ask != null
-                && ask.getKey() - bid.getKey() <= WIDEST_SPREAD_TICKS * future.product.baseTicks();
+        long widestTicks = WIDEST_SPREAD_TICKS * future.product.baseTicks();
+        boolean isNear = bid != null && ask != null && ask.getKey() - bid.getKey() <= widestTicks;
         return isNear ? (bid.getKey() + ask.getKey()) * MarketModel.tickMicros(future) / 2 : future.markMicros();
     }
 }

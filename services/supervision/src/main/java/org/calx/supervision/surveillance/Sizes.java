@@ -50,12 +50,10 @@ final class Sizes implements Conduct, Stateful {
 
     private void checkPrice(int groupId, Book book, Side side, long priceTicks, long orderId) {
         double through = (priceTicks - book.markTicks()) * side.sign();
+        int minTicks = MIN_TICKS * watch.market.baseTicks(book);
         if (book.isOutright()
                 && priceTicks != 0
-                && through
-                        >= Math.max(
-                                MIN_TICKS * watch.market.baseTicks(book),
-                                watch.get(Threshold.FAT_FINGER_MOVE) * Math.abs(book.markTicks()))) {
+                && through >= Math.max(minTicks, watch.get(Threshold.FAT_FINGER_MOVE) * Math.abs(book.markTicks()))) {
             watch.raise(
                     "fat_finger",
                     groupId,

@@ -145,10 +145,8 @@ final class WashTrades implements Conduct, Stateful {
     private void passesMoney(Link link) {
         Book book = link.buy.book();
         double overpaid = link.buy.priceTicks() - book.markTicks();
-        if (!book.isOutright()
-                || Math.abs(overpaid)
-                        < Math.max(
-                                OFF_MARK_TICKS * watch.market.baseTicks(book), OFF_MARK * Math.abs(book.markTicks()))) {
+        int minTicks = OFF_MARK_TICKS * watch.market.baseTicks(book);
+        if (!book.isOutright() || Math.abs(overpaid) < Math.max(minTicks, OFF_MARK * Math.abs(book.markTicks()))) {
             return;
         }
         int loser = (overpaid > 0 ? link.buy : link.sell).groupId();
