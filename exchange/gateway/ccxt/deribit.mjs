@@ -285,6 +285,9 @@ async function main() {
       paged.push(page[0][0]);
     }
     check(String(paged) === String(times), `each of ${times} once`, paged);
+    const stock = { paginate: true, maxEntriesPerRequest: 1, paginationCalls: 100, until: times.at(-1) + 1 };
+    const all = (await exchange.fetchOHLCV(symbol, '1m', times[0], undefined, stock)).map(([time]) => time);
+    check(String(all) === String(times), `each of ${times} once with paginate`, all);
     return `${paged.length} candles`;
   });
   await step('fetchBalance of BTC', async () => {

@@ -102,8 +102,8 @@ class BenchmarkChangesTest {
     }
 
     private void trade(int buyer, int seller) {
-        done(operator.client().submitOrder(OrderRequest.limit(seller, 1, Side.SELL, 2_500, 1)));
-        done(operator.client().submitOrder(OrderRequest.limit(buyer, 1, Side.BUY, 2_500, 1)));
+        done(operator.client().submitOrder(OrderRequest.limit(seller, 1, Side.SELL, 250, 1)));
+        done(operator.client().submitOrder(OrderRequest.limit(buyer, 1, Side.BUY, 250, 1)));
     }
 
     private void done(CompletableFuture<CommandOutcome> command) {

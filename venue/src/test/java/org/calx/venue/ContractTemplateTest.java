@@ -72,7 +72,8 @@ class ContractTemplateTest {
 
     @Test
     void settingsInTicksCountBaseTicks() throws IOException {
-        open(ContractTemplate.SHORT);
+        venue = new FolderVenue(temp.resolve("venue"));
+        venue.append("products.H100 { tick = 0.001, base-tick = 0.01 }");
         venue.edit("# options-maker {", "options-maker {");
         venue.append("products.H100.quoting.1001.options { months = 1, strikes = 1, spread-ticks = 4 }");
         ProductView product = apply().productByCode("H100").orElseThrow();

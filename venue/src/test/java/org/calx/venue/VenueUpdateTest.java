@@ -212,15 +212,15 @@ class VenueUpdateTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            tick = 0.001,            | tick = 0.01,           | tick: 0.001 -> 0.01
-            base-tick = 0.01         | base-tick = 0.005      | must be 1, 10 or 100 times the tick 0.001
-            base-tick = 0.01         | base-tick = 0.1        | base-tick: 0.01 -> 0.1
+            tick = 0.01              | tick = 0.02            | tick: 0.01 -> 0.02
+            tick = 0.01              | tick = 0.01, base-tick = 0.1  | base-tick: 0.01 -> 0.1
+            tick = 0.01              | tick = 0.01, base-tick = 0.05 | must be 1, 10 or 100 times the tick 0.01
             accounts = 16384         | accounts = 16000       | capacity cannot be lowered
             accounts = 16384         | accounts = 1000000     | needs runtime.heap
             maker = 0.75             | maker = -2             | fees.maker must be a number from -1.5 to
             taker = 1.50             | taker = cheap          | fees.taker must be a number
             settlement = 0.40        | setlement = 0.40       | fees.setlement is not a key
-            price-band = 0.60        | price-band = 0.6005    | must be a multiple of the tick
+            price-band = 0.60        | price-band = 0.605     | must be a multiple of the tick
             scan-range = 0.18        | scan-range = 15        | scan-range must be a number from 0.001 to 10
             currency = USD           | currency = GBP         | must be one of [USD, EUR, CNY], not GBP
             market = POWER           | market = GAS           | must be one of [COMPUTE, POWER], not GAS

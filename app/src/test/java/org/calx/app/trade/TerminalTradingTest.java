@@ -163,7 +163,7 @@ class TerminalTradingTest {
         assertThat(heldLots()).isZero();
         assertThatThrownBy(() -> json(customer, trader -> trader.showBook("H100-SEP")))
                 .hasMessageContaining("calx quote show");
-        assertThatThrownBy(() -> json(customer, trader -> trader.submit(limit(Side.BUY, 1, "2.505"))))
+        assertThatThrownBy(() -> json(customer, trader -> trader.submit(limit(Side.BUY, 1, "2.5005"))))
                 .hasMessageContaining("tick");
     }
 

@@ -147,7 +147,7 @@ class AverageTermsTest {
         Strategy strategy = new Strategy(MakerSettings.usual(PortCounter.PRODUCTS));
         // A future without a book counts as 20 base ticks wide, and the hedge costs half of that for each lot of delta.
         assertThat(strategy.decide(port.take(0)))
-                .filteredOn(Decision.Place.class::isInstance)
+                .filteredOn(decision -> decision instanceof Decision.Place place && place.side() == Side.SELL)
                 .extracting(place -> ((Decision.Place) place).priceTicks())
                 .isNotEmpty()
                 .allMatch(ticks -> ticks > PREMIUM_TICKS + 2 * BASE_TICKS);
