@@ -2,15 +2,12 @@ package org.calx.venue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.AtomicFile;
@@ -26,7 +23,6 @@ public record VenueFolder(Path path) {
     public static final String CONFIG = "venue.conf";
 
     private static final int MAX_NODES = 5;
-    private static final String HMAC = "HmacSHA256";
 
     public VenueFolder {
         try {
@@ -96,10 +92,8 @@ public record VenueFolder(Path path) {
     /** A secret for one purpose. It derives from the master key, so every machine gets the same. */
     public String secret(String purpose) {
         try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(Files.readAllBytes(masterKey()), HMAC));
-            return HexFormat.of().formatHex(mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8)));
-        } catch (IOException | GeneralSecurityException e) {
+            return HexFormat.of().formatHex(Hashes.hmac(Files.readAllBytes(masterKey()), purpose));
+        } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, masterKey() + " cannot be used: " + e.getMessage(), e);
         }
     }

@@ -1,11 +1,8 @@
 package org.calx.service;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.model.AccountStatus;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
@@ -56,8 +53,8 @@ record CallGuard(ServiceRuntime runtime, ServiceApi api, CallOrder order) implem
             requireStanding(method, caller);
             return handler.get();
         }
-        String request = digest(caller.accountId() + " " + method.name() + " " + params.get(REQUEST_ID));
-        String asked = digest(canonical(params));
+        String request = Hashes.sha256Hex(caller.accountId() + " " + method.name() + " " + params.get(REQUEST_ID));
+        String asked = Hashes.sha256Hex(canonical(params));
         Optional<String> earlier = runtime.transact(sql ->
                 sql.first("SELECT params FROM calx_request WHERE request = ?", row -> row.getString(1), request));
         if (earlier.isEmpty()) {
@@ -104,14 +101,5 @@ record CallGuard(ServiceRuntime runtime, ServiceApi api, CallOrder order) implem
             return value.valueStream().map(CallGuard::canonical).toList().toString();
         }
         return value.isNumber() ? value.decimalValue().stripTrailingZeros().toString() : value.toString();
-    }
-
-    private static String digest(String text) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

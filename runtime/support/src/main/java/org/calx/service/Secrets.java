@@ -1,11 +1,10 @@
 package org.calx.service;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 
 /** Random tokens and their digests. */
 public final class Secrets {
@@ -27,10 +26,6 @@ public final class Secrets {
 
     /** The digest of a text's UTF-8. It is a safe stand-in for a random token, but not for a password. */
     public static byte[] sha256(String text) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Hashes.sha256(text.getBytes(StandardCharsets.UTF_8));
     }
 }

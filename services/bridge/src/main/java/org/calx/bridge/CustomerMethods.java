@@ -8,11 +8,11 @@ import static org.calx.service.ServiceMethods.list;
 
 import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.bridge.api.ChainShapes.Destination;
 import org.calx.bridge.api.ChainShapes.DestinationName;
 import org.calx.bridge.api.ChainShapes.PendingDeposit;
@@ -29,7 +29,6 @@ import org.calx.bridge.chain.Message;
 import org.calx.grid.state.Amounts;
 import org.calx.model.AccountStatus;
 import org.calx.service.Requests;
-import org.calx.service.Secrets;
 import org.calx.service.ServiceMethods;
 import org.calx.service.method.Access;
 import org.calx.service.method.ApiException;
@@ -246,7 +245,7 @@ record CustomerMethods(Bridge bridge, ServiceMethods<Book> methods) {
 
     /** Starts a transfer, unless the request is a repeat. */
     private TransferView once(Book book, Caller caller, Kind kind, String requestId, UnaryOperator<Transfer> start) {
-        String key = kind + " " + caller.accountId() + " " + HexFormat.of().formatHex(Secrets.sha256(requestId));
+        String key = kind + " " + caller.accountId() + " " + Hashes.sha256Hex(requestId);
         long id = Requests.once(book.sql(), caller.accountId(), key, kind.name(), () -> {
             if (bridge.cash.status(caller.accountId()) != AccountStatus.ACTIVE) {
                 throw NOT_ALLOWED.because("no money leaves a restricted account");

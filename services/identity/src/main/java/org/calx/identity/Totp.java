@@ -3,14 +3,12 @@ package org.calx.identity;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.stream.LongStream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.service.Secrets;
 import org.calx.service.method.ApiException;
 
@@ -70,16 +68,10 @@ final class Totp {
     }
 
     static String code(String secret, long step) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA1");
-            mac.init(new SecretKeySpec(decode(secret), "HmacSHA1"));
-            byte[] hash =
-                    mac.doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
-            int number = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xF) & Integer.MAX_VALUE;
-            return String.format(Locale.ROOT, "%06d", number % 1_000_000);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA1", e);
-        }
+        byte[] hash = Hashes.newHmac("HmacSHA1", decode(secret))
+                .doFinal(ByteBuffer.allocate(Long.BYTES).putLong(step).array());
+        int number = ByteBuffer.wrap(hash).getInt(hash[hash.length - 1] & 0xF) & Integer.MAX_VALUE;
+        return String.format(Locale.ROOT, "%06d", number % 1_000_000);
     }
 
     private static byte[] decode(String secret) {

@@ -6,15 +6,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.io.Reader;
 import java.io.UncheckedIOException;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
+import org.calx.api.internal.hash.Hashes;
 
 /** A statement as a gzip file. A busy account's text is too long to be in the heap at once. */
 record StoredStatement(byte[] gzip) {
@@ -62,13 +58,9 @@ record StoredStatement(byte[] gzip) {
     /** The SHA-256 of the text, in hexadecimal. */
     String sha256() {
         try (InputStream text = open()) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            text.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return HexFormat.of().formatHex(digest.digest());
+            return Hashes.sha256Hex(text::transferTo);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 

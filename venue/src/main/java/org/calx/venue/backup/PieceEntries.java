@@ -11,14 +11,13 @@ import java.io.InputStream;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.service.PrivateFiles;
 
 /**
@@ -34,7 +33,6 @@ final class PieceEntries extends Entries {
     private static final int PIECE_BYTES = 1 << 20;
     private static final int SMALL_BYTES = 1 << 16;
     private static final int ID_BYTES = 20;
-    private static final String HMAC = "HmacSHA256";
 
     private final Path folder;
     private final BackupPieces pieces;
@@ -52,12 +50,8 @@ final class PieceEntries extends Entries {
         this.folder = folder;
         this.recipients = recipients;
         pieces = new BackupPieces(folder);
-        try {
-            mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec((secret + recipients.stream().sorted().toList()).getBytes(UTF_8), HMAC));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        mac = Hashes.newHmac(
+                Hashes.HMAC_SHA256, (secret + recipients.stream().sorted().toList()).getBytes(UTF_8));
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.venue.JsonFile;
@@ -80,6 +81,6 @@ record Invitation(int node, long expiresMs) {
     }
 
     private static Path file(VenueFolder folder, String secret) {
-        return folder.run().resolve(PREFIX + SharedFiles.digest(secret) + ".json");
+        return folder.run().resolve(PREFIX + Hashes.sha256Hex(secret) + ".json");
     }
 }

@@ -3,16 +3,11 @@ package org.calx.venue.hosts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.service.PrivateFiles;
 import org.calx.support.AtomicFile;
 import org.calx.venue.JsonFile;
@@ -89,7 +85,7 @@ final class SharedFiles {
                 long number = Math.max(
                         now.lastModifiedTime().toMillis(),
                         before == null ? 0 : before.version().number() + 1);
-                Version version = new Version(number, digest(file));
+                Version version = new Version(number, Hashes.sha256Hex(file));
                 boolean isSame = before != null && before.version().digest().equals(version.digest());
                 put(name, new Known(isSame ? before.version() : version, now.size(), modifiedNs));
             }
@@ -212,7 +208,7 @@ final class SharedFiles {
             replaceConfig(file, draft);
         }
         Known fetched = new Known(
-                new Version(version.number(), digest(draft)),
+                new Version(version.number(), Hashes.sha256Hex(draft)),
                 Files.size(draft),
                 Files.getLastModifiedTime(draft).to(TimeUnit.NANOSECONDS));
         DurableFiles.publish(draft, file);
@@ -230,25 +226,5 @@ final class SharedFiles {
                     StandardCopyOption.REPLACE_EXISTING);
         }
         AtomicFile.writePrivate(config, Files.readAllBytes(next), AtomicFile.Sync.FULL);
-    }
-
-    private static String digest(Path file) throws IOException {
-        try (DigestInputStream in = new DigestInputStream(Files.newInputStream(file), sha256())) {
-            in.transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(in.getMessageDigest().digest());
-        }
-    }
-
-    /** SHA-256 in hexadecimal. */
-    static String digest(String text) {
-        return HexFormat.of().formatHex(sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

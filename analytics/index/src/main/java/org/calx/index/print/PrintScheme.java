@@ -1,9 +1,8 @@
 package org.calx.index.print;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.model.PublicKey;
 import org.calx.support.Sm2;
 
@@ -26,13 +25,7 @@ enum PrintScheme {
     }
 
     byte[] hash(byte[] message) {
-        try {
-            return this == SM2
-                    ? Sm2.sm3(message)
-                    : MessageDigest.getInstance("SHA-256").digest(message);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return this == SM2 ? Sm2.sm3(message) : Hashes.sha256(message);
     }
 
     /** False too for a key or a signature that is malformed. */

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.index.barometer.Barometer;
 import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationCsv;
@@ -87,7 +88,7 @@ public final class IndexService {
      * @throws PushRefusal if the body is refused whole
      */
     public synchronized PushAnswer accept(PushKey key, String body, Instant now) throws IOException {
-        String sha256 = PushKeys.sha256(body);
+        String sha256 = Hashes.sha256Hex(body);
         if (store.knows(key, sha256)) {
             return new PushAnswer(sha256, true, List.of());
         }

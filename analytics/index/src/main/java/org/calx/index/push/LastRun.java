@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.time.LocalDate;
 import java.util.List;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.index.internal.evidence.FixingEvidence;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.run.IndexRun;
@@ -53,7 +54,7 @@ final class LastRun {
 
     private String digest(CharSequence sources, Methodology rules) throws IOException {
         Path fixings = out.resolve("fixings.csv");
-        return PushKeys.sha256(
+        return Hashes.sha256Hex(
                 sources + "\n" + rules + "\n" + (Files.exists(fixings) ? Publication.sha256(fixings) : ""));
     }
 

@@ -3,8 +3,6 @@ package org.calx.index.push;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.index.input.InputException;
 import org.calx.index.input.TableReader;
 
@@ -80,18 +79,8 @@ public final class PushKeys {
     /** The key of this name if the secret is its; takes the same time for any wrong secret. */
     public Optional<PushKey> authenticate(String name, String secret) {
         PushKey key = keys.get(name);
-        byte[] found = sha256(secret).getBytes(StandardCharsets.US_ASCII);
+        byte[] found = Hashes.sha256Hex(secret).getBytes(StandardCharsets.US_ASCII);
         byte[] expected = (key == null ? "" : key.secretSha256()).getBytes(StandardCharsets.US_ASCII);
         return MessageDigest.isEqual(found, expected) ? Optional.of(key) : Optional.empty();
-    }
-
-    /** Hexadecimal SHA-256 of a text. */
-    static String sha256(String text) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

@@ -2,18 +2,15 @@ package org.calx.index.run;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.HexFormat;
 import java.util.List;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.index.methodology.Methodology;
 import org.calx.index.print.PrintLog;
 import org.calx.index.print.PrintSigner;
@@ -21,8 +18,6 @@ import org.calx.index.print.PrintState;
 
 /** Prints the fixings of a computed folder into its signed log. */
 public final class Publication {
-    private static final int BUFFER_BYTES = 1 << 16;
-
     private Publication() {}
 
     /**
@@ -59,15 +54,6 @@ public final class Publication {
 
     /** Hexadecimal SHA-256 of a file. */
     public static String sha256(Path file) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            byte[] buffer = new byte[BUFFER_BYTES];
-            for (int read = bytes.read(buffer); read >= 0; read = bytes.read(buffer)) {
-                digest.update(buffer, 0, read);
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Hashes.sha256Hex(file);
     }
 }

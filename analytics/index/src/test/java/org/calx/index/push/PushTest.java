@@ -11,6 +11,7 @@ import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.index.input.InputException;
 import org.calx.index.input.ObservationCsv;
 import org.calx.index.methodology.Methodology;
@@ -26,7 +27,7 @@ class PushTest {
     private Path folder;
 
     private PushKeys keys() throws IOException {
-        String digest = PushKeys.sha256("secret");
+        String digest = Hashes.sha256Hex("secret");
         String text = "name,sha256,providers\nall," + digest + ",*\np1," + digest + ",p1;p2\n";
         return PushKeys.read(Files.writeString(folder.resolve("keys.csv"), text), _ -> {});
     }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.support.keys.threshold.Holder;
@@ -106,7 +107,7 @@ final class Ceremony {
                 + " to run this command with the same cards");
         String challenge = Environment.randomUuid().toString();
         Map<String, String> challenges = new TreeMap<>(Map.of(own.holder().name(), challenge));
-        String terms = Texts.digest(Texts.statement("terms", holders, threshold, oldRoster));
+        String terms = Hashes.sha256Hex(Texts.statement("terms", holders, threshold, oldRoster));
         mailbox.post(own, HELLO, "", new Hello(terms, challenges));
         Map<Holder, Hello> hellos = mailbox.collect(without(own.holder()), holders.size() - 1, other -> {
             Optional<Hello> hello = mailbox.receive(other, HELLO, "", Hello.class);
@@ -125,7 +126,7 @@ final class Ceremony {
                         ExitCode.CONFLICT, other.name() + " gave other cards or options; compare them and start again");
             }
         });
-        session = Texts.digest(Texts.statement("session", terms, challenges));
+        session = Hashes.sha256Hex(Texts.statement("session", terms, challenges));
     }
 
     private void repair(Holder newcomer) {
@@ -163,7 +164,7 @@ final class Ceremony {
         JsonNode polynomial = frost.call("deal1", Map.of("id", id, "holders", holders.size(), "threshold", threshold));
         Map<String, JsonNode> first = frost.byId(broadcast("polynomial", polynomial));
         // An echo broadcast: no secret is dealt until all have seen the same commitments.
-        if (Set.copyOf(broadcast("echo", Texts.digest(Texts.statement("echo", first)))
+        if (Set.copyOf(broadcast("echo", Hashes.sha256Hex(Texts.statement("echo", first)))
                                 .values())
                         .size()
                 > 1) {

@@ -22,10 +22,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.api.codec.CommandEnvelopeDecoder;
 import org.calx.api.codec.MessageHeaderDecoder;
 import org.calx.api.codec.PublicKeyDecoder;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.api.wire.CommandEncoder;
 import org.calx.model.PublicKey;
 import org.calx.support.keys.threshold.Participation;
-import org.calx.support.keys.threshold.Texts;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
 import org.xml.sax.SAXException;
@@ -62,7 +62,7 @@ record CommandWords(Participation.Subject subject, String text) {
             require(get(decoder, "limit").equals(bytes.length));
             return new CommandWords(
                     new Participation.Subject(
-                            envelope.senderId(), envelope.epoch(), envelope.sequence(), name, Texts.digest(bytes)),
+                            envelope.senderId(), envelope.epoch(), envelope.sequence(), name, Hashes.sha256Hex(bytes)),
                     String.join("\n  ", lines));
         } catch (ReflectiveOperationException | IllegalArgumentException | IndexOutOfBoundsException _) {
             throw Frost.refusal("the request is not a command that this version of Calx can show in full");

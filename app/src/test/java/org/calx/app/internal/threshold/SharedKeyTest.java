@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.calx.api.client.SigningKey;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.internal.threshold.Coordinator.Reply;
 import org.calx.app.internal.threshold.Coordinator.Request;
 import org.calx.model.PublicKey;
@@ -163,7 +164,7 @@ class SharedKeyTest {
         Map<String, String> challenges = new TreeMap<>(hello.challenges());
         challenges.put("bob", "1");
         mailbox.post(bob, "hello", "", new Ceremony.Hello(hello.terms(), challenges));
-        String session = Texts.digest(Texts.statement("session", hello.terms(), challenges));
+        String session = Hashes.sha256Hex(Texts.statement("session", hello.terms(), challenges));
         mailbox.post(bob, "polynomial", session, Map.of());
         mailbox.post(bob, "echo", session, "another view");
         assertThatThrownBy(attempt::get).hasMessageContaining("different commitments");

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.grid.api.Billing.Bill;
 import org.calx.grid.api.Billing.GetBill;
 import org.calx.grid.api.Renewing.RenewalAllowance;
@@ -34,7 +34,6 @@ import org.calx.grid.api.internal.HoldRejection;
 import org.calx.grid.api.internal.HoldRejection.HoldSubject;
 import org.calx.grid.api.internal.Sizing;
 import org.calx.grid.protocol.Work;
-import org.calx.grid.state.Digests;
 import org.calx.service.method.NoParams;
 import tools.jackson.databind.JsonNode;
 
@@ -168,7 +167,7 @@ public final class BuyerClient {
 
     /** Uploads a zip archive, or what is missing of it. @return its digest */
     public String upload(byte[] zip) {
-        String sha256 = HexFormat.of().formatHex(Digests.sha256().digest(zip));
+        String sha256 = Hashes.sha256Hex(zip);
         long offset =
                 call("upload_folder", new Upload(sha256, 0, ""), Uploaded.class).offset();
         while (offset < zip.length) {

@@ -4,17 +4,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
@@ -165,12 +163,11 @@ final class Jobs implements AutoCloseable {
                         .data();
                 Files.write(file, Base64.getDecoder().decode(data), StandardOpenOption.APPEND);
             }
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(file));
-            if (!HexFormat.of().formatHex(digest).equalsIgnoreCase(order.folderSha256())) {
+            if (!Hashes.sha256Hex(file).equalsIgnoreCase(order.folderSha256())) {
                 throw new InvalidJobException("the folder does not match its SHA-256");
             }
             return true;
-        } catch (IOException | NoSuchAlgorithmException e) {
+        } catch (IOException e) {
             throw new ToolException("fetch the folder of job " + order.jobId(), e);
         }
     }

@@ -2,14 +2,13 @@ package org.calx.provider.agent;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import org.calx.api.client.SigningKey;
-import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.protocol.Enrolment.Joined;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
+import org.calx.service.Secrets;
 
 /**
  * A cluster's place at a venue. It is saved before the token is spent, so that an interrupted join can be repeated.
@@ -40,8 +39,6 @@ record Membership(String url, String secret, Site site, Joined joined) {
     }
 
     static String newSecret() {
-        byte[] bytes = new byte[SECRET_BYTES];
-        Environment.secureRandom().nextBytes(bytes);
-        return HexFormat.of().formatHex(bytes);
+        return Secrets.randomHex(SECRET_BYTES);
     }
 }

@@ -2,7 +2,6 @@ package org.calx.fix.business;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +11,7 @@ import org.calx.api.client.ExchangeCommands;
 import org.calx.api.client.OrderOrigin;
 import org.calx.api.client.OrderRequest;
 import org.calx.api.client.OrderTerms;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.fix.message.Fields;
 import org.calx.fix.message.Inbound;
 import org.calx.fix.message.Rejection;
@@ -43,15 +43,10 @@ final class NewOrders implements Handler {
     private static final long MAX_REPEAT_AGE_NS = Resends.WINDOW_NS - TimeUnit.MINUTES.toNanos(5);
 
     private final Desk desk;
-    private final MessageDigest sha256;
+    private final MessageDigest sha256 = Hashes.newSha256();
 
     NewOrders(Desk desk) {
         this.desk = desk;
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     @Override

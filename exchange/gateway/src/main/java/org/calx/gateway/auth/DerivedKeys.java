@@ -1,10 +1,9 @@
 package org.calx.gateway.auth;
 
-import java.util.HexFormat;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.calx.api.internal.env.Environment;
+import org.calx.service.Secrets;
 
 /**
  * API keys whose secrets are derived from the master key and their random id. Every gateway that has the master key accepts a new key as soon as
@@ -26,9 +25,7 @@ public final class DerivedKeys implements KeyStore {
 
     /** The id of a new key. */
     public static String newId() {
-        byte[] bytes = new byte[ID_BYTES];
-        Environment.secureRandom().nextBytes(bytes);
-        return PREFIX + HexFormat.of().formatHex(bytes);
+        return PREFIX + Secrets.randomHex(ID_BYTES);
     }
 
     /** The same for a secret from the newest master key in force. After a rotation the id ends in the number of that. */

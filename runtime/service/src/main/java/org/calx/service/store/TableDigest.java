@@ -5,21 +5,13 @@ import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import org.calx.api.internal.hash.Hashes;
 
 /** The sum of the SHA-256 digests of a table's rows. A number counts by its value, since the engines return different types. */
 final class TableDigest {
-    private final MessageDigest row;
+    private final MessageDigest row = Hashes.newSha256();
     private BigInteger sum = BigInteger.ZERO;
     private long rows;
-
-    TableDigest() {
-        try {
-            row = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
 
     void add(Object[] cells) {
         for (Object cell : cells) {

@@ -5,17 +5,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
@@ -50,7 +48,7 @@ public final class Vault {
     private Vault(byte[] key, boolean isRetired, Path keyFile) {
         this.keyFile = keyFile;
         firstKey = isRetired ? Optional.empty() : Optional.of(cipherKey(key, StoreCipher.AES));
-        indexKey = isRetired ? key : hmac(key, "index");
+        indexKey = isRetired ? key : Hashes.hmac(key, "index");
         laterKeys = new LaterKeys<>(keyFile, 1, Vault::cipherKey);
         if (keys().isEmpty()) {
             throw new UserError(ExitCode.USAGE, keyFile + " is cut short; restore it from a backup");
@@ -58,7 +56,7 @@ public final class Vault {
     }
 
     private static Key cipherKey(byte[] key, StoreCipher cipher) {
-        return new Key(hmac(key, cipher == StoreCipher.AES ? "cipher" : "cipher " + cipher.label()), cipher);
+        return new Key(Hashes.hmac(key, cipher == StoreCipher.AES ? "cipher" : "cipher " + cipher.label()), cipher);
     }
 
     /** The file that a service's key {@code key-file} names; by default {@code service-NAME.key} beside its token or its configuration. */
@@ -210,7 +208,7 @@ public final class Vault {
     }
 
     private static String idOf(Key key) {
-        return HexFormat.of().formatHex(hmac(key.secret(), "id"));
+        return HexFormat.of().formatHex(Hashes.hmac(key.secret(), "id"));
     }
 
     /** Oldest first. */
@@ -225,16 +223,6 @@ public final class Vault {
 
     /** A digest that is equal for equal texts of one kind, and says nothing without the key. */
     public String index(String kind, String text) {
-        return HexFormat.of().formatHex(hmac(indexKey, kind + "\n" + text));
-    }
-
-    private static byte[] hmac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA256", e);
-        }
+        return HexFormat.of().formatHex(Hashes.hmac(indexKey, kind + "\n" + text));
     }
 }

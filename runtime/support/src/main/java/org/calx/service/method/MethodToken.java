@@ -1,14 +1,11 @@
 package org.calx.service.method;
 
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.Optional;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.hash.Hashes;
 
 /**
  * Lets one caller use some methods of a service, and act for no account. Its text is {@code CALLER:METHOD:MAC}, where the MAC is the hex
@@ -20,8 +17,6 @@ import org.calx.annotation.Internal;
 public record MethodToken(String caller, String method) {
     /** Stands between the methods of one token. */
     public static final String SEPARATOR = ",";
-
-    private static final String ALGORITHM = "HmacSHA256";
 
     /** The grant in a token's text; empty unless it was signed with this service's token. */
     public static Optional<MethodToken> verify(String text, String serviceToken) {
@@ -40,13 +35,7 @@ public record MethodToken(String caller, String method) {
     /** The token's text. */
     public String sign(String serviceToken) {
         String grant = caller + ":" + method;
-        try {
-            Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(new SecretKeySpec(bytes(serviceToken), ALGORITHM));
-            return grant + ":" + HexFormat.of().formatHex(mac.doFinal(bytes(grant)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        return grant + ":" + Hashes.hmacHex(serviceToken, grant);
     }
 
     private static byte[] bytes(String text) {

@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.calx.api.internal.file.StrictFiles;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
 import org.calx.support.AtomicFile;
@@ -119,7 +120,7 @@ public final class ColdBucket {
         try (S3Folder.Session session = folder.open()) {
             for (Path path : due) {
                 Matcher name = CHECKSUM.matcher(path.getFileName().toString());
-                if (name.matches() && !ColdFiles.sha256(path).startsWith(name.group(1))) {
+                if (name.matches() && !Hashes.sha256Hex(path).startsWith(name.group(1))) {
                     damaged = path;
                 } else if (name.matches()) {
                     copy(session, path, root.relativize(path).toString());
@@ -150,7 +151,7 @@ public final class ColdBucket {
 
     private void copy(S3Folder.Session session, Path path, String name) throws IOException {
         session.put(name, path);
-        if (!ColdFiles.sha256(out -> session.read(name, Files.size(path), out)).equals(ColdFiles.sha256(path))) {
+        if (!Hashes.sha256Hex(out -> session.read(name, Files.size(path), out)).equals(Hashes.sha256Hex(path))) {
             throw new IOException(address(name) + " differs from what was written");
         }
     }
@@ -164,7 +165,7 @@ public final class ColdBucket {
      */
     public Optional<String> fault(String name, ColdFile expected) throws IOException {
         try {
-            return ColdFiles.sha256(out -> fetch(name, expected.bytes(), out)).equals(expected.sha256())
+            return Hashes.sha256Hex(out -> fetch(name, expected.bytes(), out)).equals(expected.sha256())
                     ? Optional.empty()
                     : Optional.of(address(name) + " is damaged");
         } catch (IOException e) {

@@ -6,11 +6,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.PrivateFiles;
 import org.calx.service.method.ApiError;
@@ -105,7 +102,7 @@ public final class ColdFiles {
 
     /** The same for a finished {@link #draft}, which it moves. */
     public ColdFile put(String name, Path draft) throws IOException {
-        ColdFile file = new ColdFile(name, Files.size(draft), sha256(draft));
+        ColdFile file = new ColdFile(name, Files.size(draft), Hashes.sha256Hex(draft));
         Path target = folder.resolve(file.path());
         Optional<ColdBucket> bucket = ColdBucket.savedIn(folder.getParent()).filter(ColdBucket::copiesAtOnce);
         if (bucket.isPresent()) {
@@ -140,7 +137,7 @@ public final class ColdFiles {
             return fetch(file, path);
         }
         if (Files.size(path) != file.bytes()
-                || !verified.contains(file) && !sha256(path).equals(file.sha256())) {
+                || !verified.contains(file) && !Hashes.sha256Hex(path).equals(file.sha256())) {
             throw new IOException(path + " is damaged; replace it from a backup");
         }
         verified.add(file);
@@ -174,7 +171,7 @@ public final class ColdFiles {
                 .orElseThrow(() -> new IOException(missing + " is missing; copy it from a backup"));
         Path cached = Files.createDirectories(root.resolve(ColdBucket.CACHE)).resolve(file.sha256());
         if (cached.toFile().setLastModified(System.currentTimeMillis())
-                && (verified.contains(file) || sha256(cached).equals(file.sha256()))) {
+                && (verified.contains(file) || Hashes.sha256Hex(cached).equals(file.sha256()))) {
             verified.add(file);
             return cached;
         }
@@ -222,7 +219,7 @@ public final class ColdFiles {
             } catch (IOException e) {
                 throw new IOException(bucket.address(name) + " cannot be read: " + e.getMessage(), e);
             }
-            if (!sha256(draft).equals(file.sha256())) {
+            if (!Hashes.sha256Hex(draft).equals(file.sha256())) {
                 throw new IOException(bucket.address(name) + " is damaged; replace it from a backup");
             }
             trim(cached.getParent());
@@ -256,19 +253,5 @@ public final class ColdFiles {
     public void delete(ColdFile file) throws IOException {
         verified.remove(file);
         Files.deleteIfExists(folder.resolve(file.path()));
-    }
-
-    static String sha256(Path path) throws IOException {
-        return sha256(out -> Files.copy(path, out));
-    }
-
-    static String sha256(Content content) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            content.writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

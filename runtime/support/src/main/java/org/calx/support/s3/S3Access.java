@@ -16,8 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.calx.api.internal.hash.Hashes;
 
 /**
  * An S3 server and the keys for it.
@@ -99,10 +98,10 @@ public record S3Access(
         List<String> scope = List.of(time.substring(0, DATE_CHARS), region, "s3", "aws4_request");
         byte[] key = ("AWS4" + secret).getBytes(UTF_8);
         for (String part : scope) {
-            key = mac(key, part);
+            key = Hashes.hmac(key, part);
         }
-        byte[] signature =
-                mac(key, String.join("\n", "AWS4-HMAC-SHA256", time, String.join("/", scope), sha256(request)));
+        byte[] signature = Hashes.hmac(
+                key, String.join("\n", "AWS4-HMAC-SHA256", time, String.join("/", scope), Hashes.sha256Hex(request)));
         headers.remove("host");
         headers.put(
                 "authorization",
@@ -125,24 +124,6 @@ public record S3Access(
                     .encodeToString(MessageDigest.getInstance("MD5").digest(content));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JDK has no MD5", e);
-        }
-    }
-
-    private static String sha256(String text) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
-    private static byte[] mac(byte[] key, String text) {
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(key, "HmacSHA256"));
-            return mac.doFinal(text.getBytes(UTF_8));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has HMAC-SHA256", e);
         }
     }
 

@@ -2,11 +2,9 @@ package org.calx.finance.credit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
-import org.calx.api.internal.env.Environment;
 import org.calx.finance.api.Lending.LoanState;
 import org.calx.finance.links.ledger.LedgerApi.LedgerRecord;
 import org.calx.finance.links.ledger.LedgerApi.LoanLien;
 import org.calx.finance.links.ledger.Verdicts;
 import org.calx.finance.state.Books;
+import org.calx.service.Secrets;
 import org.calx.service.facts.LedgerFacts.LienRow;
 import org.calx.service.facts.LedgerFacts.OwnerChange;
 import org.calx.service.facts.LedgerFacts.Register;
@@ -37,7 +35,6 @@ import org.calx.service.recovery.OpenItems;
 public record Liens(Books books) {
     private static final String OWNER_TASK = "owner ";
     private static final int ID_BYTES = 32;
-    private static final SecureRandom RANDOM = Environment.secureRandom();
 
     /** Gives each pledge that lacks one a lien's id, and lists everything. */
     public Register export() {
@@ -157,9 +154,7 @@ public record Liens(Books books) {
 
     /** Numbers of loans and titles repeat after a restore, so a lien's id is random. */
     private static String newId() {
-        byte[] id = new byte[ID_BYTES];
-        RANDOM.nextBytes(id);
-        return HexFormat.of().formatHex(id);
+        return Secrets.randomHex(ID_BYTES);
     }
 
     private Optional<String> lienOf(Title title) {

@@ -1,12 +1,9 @@
 package org.calx.app.bank;
 
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.calx.api.internal.hash.Hashes;
 
 /** What entries of bank statements are known by in the exchange: at most 64 printable ASCII characters, the same whenever the entry is read. */
 final class EntryKeys {
@@ -47,11 +44,6 @@ final class EntryKeys {
     }
 
     private static String hash(String text) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-            return HexFormat.of().formatHex(digest, 0, HASHED_BYTES);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return Hashes.sha256Hex(text).substring(0, 2 * HASHED_BYTES);
     }
 }

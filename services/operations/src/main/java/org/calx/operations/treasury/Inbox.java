@@ -1,20 +1,15 @@
 package org.calx.operations.treasury;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.bank.BankStatement;
@@ -57,7 +52,7 @@ final class Inbox {
         if (refused.containsKey(file) && refused.get(file).version.equals(version)) {
             return false;
         }
-        String digest = digest(file);
+        String digest = Hashes.sha256Hex(file);
         try {
             Consumer<Answers> content = parse(file);
             transact.accept(books -> {
@@ -96,16 +91,6 @@ final class Inbox {
                     ExitCode.FAILED, file + " has no statement of " + route.account() + " in " + route.currency());
         }
         return answers -> own.forEach(statement -> answers.onStatement(route, statement));
-    }
-
-    private static String digest(Path file) throws IOException {
-        try (InputStream bytes = Files.newInputStream(file)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            new DigestInputStream(bytes, digest).transferTo(OutputStream.nullOutputStream());
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /** Why each remaining file cannot be used. */

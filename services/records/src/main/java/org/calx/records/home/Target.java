@@ -1,8 +1,7 @@
 package org.calx.records.home;
 
-import java.util.HexFormat;
 import java.util.List;
-import org.calx.service.Secrets;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.service.account.Notice;
 
 /**
@@ -82,7 +81,7 @@ record Target(
     }
 
     private String digest(String purpose) {
-        return HexFormat.of().formatHex(Secrets.sha256(purpose + "\n" + secret));
+        return Hashes.sha256Hex(purpose + "\n" + secret);
     }
 
     @Override

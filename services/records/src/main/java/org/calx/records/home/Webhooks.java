@@ -7,7 +7,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.http.HttpTimeoutException;
-import java.security.GeneralSecurityException;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,8 +14,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.records.home.Dispatcher.Outcome;
 import org.calx.service.Secrets;
 import org.calx.service.method.ApiJson;
@@ -26,7 +24,6 @@ import tools.jackson.databind.node.ObjectNode;
 /** Signs and posts notifications as the Standard Webhooks specification says. It follows no redirect. Thread-safe. */
 final class Webhooks {
     private static final String SECRET_PREFIX = "whsec_";
-    private static final String HMAC = "HmacSHA256";
     private static final Duration MAX_PAUSE = Duration.ofHours(10);
     private static final int SECRET_BYTES = 32;
     private static final int MAX_REPLY_BYTES = 1 << 20;
@@ -64,14 +61,8 @@ final class Webhooks {
 
     /** The value of the header {@code webhook-signature}. */
     static String signature(String secret, String id, long timeS, String body) {
-        try {
-            Mac mac = Mac.getInstance(HMAC);
-            mac.init(new SecretKeySpec(Base64.getDecoder().decode(secret.substring(SECRET_PREFIX.length())), HMAC));
-            return "v1,"
-                    + Base64.getEncoder().encodeToString(mac.doFinal((id + "." + timeS + "." + body).getBytes(UTF_8)));
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        byte[] key = Base64.getDecoder().decode(secret.substring(SECRET_PREFIX.length()));
+        return "v1," + Base64.getEncoder().encodeToString(Hashes.hmac(key, id + "." + timeS + "." + body));
     }
 
     /** Blocks until the target has answered. An error names neither its URL nor anything of its reply but the status. */

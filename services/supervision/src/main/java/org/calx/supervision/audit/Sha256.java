@@ -1,7 +1,7 @@
 package org.calx.supervision.audit;
 
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import org.calx.api.internal.hash.Hashes;
 
 /** SHA-256, and the hashes of RFC 9162 section 2.1. */
 public final class Sha256 {
@@ -14,11 +14,7 @@ public final class Sha256 {
 
     /** A new digest. */
     public static MessageDigest digest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return Hashes.newSha256();
     }
 
     /** The hash of these parts, one after the other. */

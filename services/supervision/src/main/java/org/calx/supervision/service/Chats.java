@@ -1,22 +1,19 @@
 package org.calx.supervision.service;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.service.Secrets;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;
-import org.calx.supervision.audit.Sha256;
 import org.calx.supervision.internal.chat.ChatMessage;
 
 /**
@@ -159,7 +156,7 @@ record Chats(Journal journal) {
     }
 
     static String commitment(String content) {
-        return HexFormat.of().formatHex(Sha256.of(content.getBytes(UTF_8)));
+        return Hashes.sha256Hex(content);
     }
 
     /** A stored message's JSON; empty if it is erased or its ciphertext was altered. */

@@ -3,20 +3,17 @@ package org.calx.supervision.service;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.model.AccountStatus;
 import org.calx.model.Rating;
 import org.calx.service.ServiceMethods;
@@ -328,20 +325,12 @@ final class CustomerMethods {
     private void requireSignature(VendorDecision p) {
         String secret =
                 desk.settings().kycSecret().orElseThrow(() -> BAD_SIGNATURE.because("kyc-secret-file is not set"));
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(secret.getBytes(UTF_8), "HmacSHA256"));
-            String signed =
-                    p.accountId + "\n" + p.revision + "\n" + p.state.name().toLowerCase(Locale.ROOT) + "\n" + p.reason;
-            if (!MessageDigest.isEqual(
-                    HexFormat.of()
-                            .formatHex(mac.doFinal(signed.getBytes(UTF_8)))
-                            .getBytes(UTF_8),
-                    p.signature.toLowerCase(Locale.ROOT).getBytes(UTF_8))) {
-                throw BAD_SIGNATURE.because("the signature does not match");
-            }
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
+        String signed =
+                p.accountId + "\n" + p.revision + "\n" + p.state.name().toLowerCase(Locale.ROOT) + "\n" + p.reason;
+        if (!MessageDigest.isEqual(
+                Hashes.hmacHex(secret, signed).getBytes(UTF_8),
+                p.signature.toLowerCase(Locale.ROOT).getBytes(UTF_8))) {
+            throw BAD_SIGNATURE.because("the signature does not match");
         }
     }
 

@@ -2,19 +2,18 @@ package org.calx.supervision.service;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.identity.CustomerNames;
 import org.calx.model.AccountStatus;
 import org.calx.service.Problem;
 import org.calx.service.method.ApiJson;
 import org.calx.service.store.Transaction;
-import org.calx.supervision.audit.Sha256;
 import org.calx.supervision.screening.Screener;
 
 /** Screens each open account against the current lists: its name, its application, and every identity that was ever approved for it. */
@@ -197,8 +196,7 @@ final class Screening {
             Set<String> findings) {
         for (Screener.Hit hit : hits) {
             String fingerprint = PersonalColumns.FINGERPRINT.digest(
-                    transaction,
-                    HexFormat.of().formatHex(Sha256.of(ApiJson.MAPPER.writeValueAsBytes(List.of(party, hit.entry())))));
+                    transaction, Hashes.sha256Hex(ApiJson.MAPPER.writeValueAsBytes(List.of(party, hit.entry()))));
             String detail = party.name() + (hit.restricts() ? " matches " : " may match ") + hit.matchedName() + " ("
                     + hit.entry().id() + ", " + String.join(" ", hit.entry().programs()) + ") with " + hit.score()
                     + ": " + String.join("; ", hit.reasons());

@@ -11,7 +11,6 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.agrona.CloseHelper;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
@@ -49,7 +49,6 @@ import org.calx.broker.internal.office.OfficeRules;
 import org.calx.broker.internal.office.OfficeStore;
 import org.calx.broker.journal.FileJournal;
 import org.calx.broker.setup.Setup;
-import org.calx.service.Secrets;
 
 /** An active broker with its venues and client protocols. */
 public final class RunningBroker implements ClientPort, Office, AutoCloseable {
@@ -200,7 +199,7 @@ public final class RunningBroker implements ClientPort, Office, AutoCloseable {
     }
 
     private static String hash(String secret) {
-        return HexFormat.of().formatHex(Secrets.sha256(secret));
+        return Hashes.sha256Hex(secret);
     }
 
     private boolean hasSecret(String name, String secret) {

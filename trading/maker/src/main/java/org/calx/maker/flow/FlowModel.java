@@ -1,7 +1,6 @@
 package org.calx.maker.flow;
 
-import java.util.HexFormat;
-import org.calx.service.Secrets;
+import org.calx.api.internal.hash.Hashes;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
@@ -62,7 +61,7 @@ public record FlowModel(
 
     /** The SHA-256 of {@link #json}, which is that of the model's file. */
     public String sha256() {
-        return HexFormat.of().formatHex(Secrets.sha256(json()));
+        return Hashes.sha256Hex(json());
     }
 
     /** From 0 to 1. */

@@ -9,16 +9,13 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
+import org.calx.api.internal.hash.Hashes;
 
 /** A file that is put together while it is sent, so that an archive needs neither disk nor memory. */
 record Download(List<Part> parts) {
@@ -78,23 +75,13 @@ record Download(List<Part> parts) {
                 .array();
     }
 
-    static MessageDigest newDigest() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
-    }
-
     long bytes() {
         return parts.stream().mapToLong(Part::bytes).sum();
     }
 
     String sha256() throws IOException {
-        MessageDigest digest = newDigest();
         // Orders share the carrier of this virtual thread.
-        writeTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest), 0, _ -> Thread.yield());
-        return HexFormat.of().formatHex(digest.digest());
+        return Hashes.sha256Hex(out -> writeTo(out, 0, _ -> Thread.yield()));
     }
 
     /**

@@ -16,6 +16,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.calx.api.internal.hash.Hashes;
 
 /** The Python client as a wheel, which a venue makes without having Python. The same sources give the same bytes. */
 final class Wheel {
@@ -72,9 +73,7 @@ final class Wheel {
     }
 
     private static String digest(byte[] content) {
-        return Base64.getUrlEncoder()
-                .withoutPadding()
-                .encodeToString(Download.newDigest().digest(content));
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(Hashes.sha256(content));
     }
 
     private String metadata() {

@@ -5,12 +5,11 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import org.calx.service.Secrets;
+import org.calx.api.internal.hash.Hashes;
 
 /**
  * Reads a PIN, and keeps a wrong one from being tried until the device locks. A rejection is remembered in the process, for all keys of the
@@ -37,7 +36,7 @@ record Pin(String source, Path keyFile) {
         if (marker.toFile().exists() && !isChangedAfter(marker)) {
             throw rejected(marker);
         }
-        String attempt = HexFormat.of().formatHex(Secrets.sha256(token + "\n" + changedMs() + "\n" + pin));
+        String attempt = Hashes.sha256Hex(token + "\n" + changedMs() + "\n" + pin);
         // An operator who deletes the marker asks for another try, perhaps after changing the PIN in the device.
         REJECTED.computeIfPresent(
                 attempt, (_, first) -> first.filter(Files::notExists).isPresent() ? null : first);

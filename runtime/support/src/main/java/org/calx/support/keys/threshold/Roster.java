@@ -1,6 +1,7 @@
 package org.calx.support.keys.threshold;
 
 import java.util.List;
+import org.calx.api.internal.hash.Hashes;
 
 /**
  * The holders of a shared key, as certified by that key.
@@ -32,7 +33,7 @@ public record Roster(
 
     /** Returns a hash of everything but the certificate. */
     public String digest() {
-        return Texts.digest(statement());
+        return Hashes.sha256Hex(statement());
     }
 
     /** Returns whether the key has signed this roster. */

@@ -1,7 +1,5 @@
 package org.calx.support.keys.threshold;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -33,15 +31,6 @@ public final class Texts {
     /** Returns the bytes to sign or hash: a JSON array, whose purpose keeps it from passing for anything else. */
     public static byte[] statement(String purpose, Object... values) {
         return JSON.writeValueAsBytes(List.of("calx shared key " + purpose, values));
-    }
-
-    /** Returns the SHA-256 in hex. */
-    public static String digest(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Returns whether a key has signed a statement; false if the key or signature is malformed. */

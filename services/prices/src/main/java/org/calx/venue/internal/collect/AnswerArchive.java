@@ -9,17 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
@@ -100,7 +98,7 @@ public final class AnswerArchive {
     Batch collect(CollectorSettings settings, Fetcher source, LocalDate day, ZonedDateTime now) throws IOException {
         List<Entry> entries = new ArrayList<>();
         byte[] config = settings.configText().getBytes(StandardCharsets.UTF_8);
-        String settingsName = sha256(config) + ".conf";
+        String settingsName = Hashes.sha256Hex(config) + ".conf";
         if (!Files.exists(folder.resolve(settingsName))) {
             AtomicFile.writePrivate(folder.resolve(settingsName), config, AtomicFile.Sync.FULL);
         }
@@ -137,7 +135,7 @@ public final class AnswerArchive {
     private Fetcher.Answer keep(Fetcher source, String url, List<Entry> entries) {
         try {
             Fetcher.Answer answer = source.get(url);
-            String hash = sha256(answer.body());
+            String hash = Hashes.sha256Hex(answer.body());
             if (!Files.exists(answerFile(hash))) {
                 AtomicFile.writePrivate(answerFile(hash), gzip(answer.body()), AtomicFile.Sync.FULL);
             }
@@ -237,7 +235,7 @@ public final class AnswerArchive {
     }
 
     private static byte[] check(Path file, byte[] content) {
-        if (!file.getFileName().toString().startsWith(sha256(content))) {
+        if (!file.getFileName().toString().startsWith(Hashes.sha256Hex(content))) {
             throw new UserError(ExitCode.FAILED, file + " has been changed: it does not have its hash");
         }
         return content;
@@ -253,13 +251,5 @@ public final class AnswerArchive {
             out.write(body);
         }
         return packed.toByteArray();
-    }
-
-    private static String sha256(byte[] bytes) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 }

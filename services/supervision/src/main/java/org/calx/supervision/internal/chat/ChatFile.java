@@ -9,14 +9,13 @@ import java.io.InputStream;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.calx.supervision.audit.Sha256;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.table.TableFault;
 import org.calx.table.TextFile;
 import tools.jackson.core.JacksonException;
@@ -77,7 +76,7 @@ public record ChatFile(Format format, String sha256, List<ChatMessage> messages)
             } else if (source.messages.isEmpty()) {
                 throw source.fault(0, "has no messages");
             }
-            return new ChatFile(format, HexFormat.of().formatHex(Sha256.of(bytes)), source.messages);
+            return new ChatFile(format, Hashes.sha256Hex(bytes), source.messages);
         } catch (CharacterCodingException _) {
             throw source.fault(0, "is not text in UTF-8, UTF-16 or GB18030; save it as UTF-8");
         } catch (IOException _) {

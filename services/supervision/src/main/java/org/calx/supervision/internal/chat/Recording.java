@@ -6,23 +6,19 @@ import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.calx.supervision.audit.Sha256;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.table.TableFault;
 
 /** The audio file of a call: WAV with PCM, mu-law or A-law samples, or a telephone system's G.711 without a header. */
@@ -73,9 +69,7 @@ public final class Recording {
 
     /** The hash of the whole file, in hexadecimal. */
     public String sha256() throws IOException {
-        MessageDigest digest = Sha256.digest();
-        Files.copy(file, new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-        return HexFormat.of().formatHex(digest.digest());
+        return Hashes.sha256Hex(file);
     }
 
     /**

@@ -1,21 +1,18 @@
 package org.calx.connect.internal.rpc;
 
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.connect.rpc.RpcException;
 import org.calx.connect.rpc.RpcSocket;
 import org.calx.maker.Notices;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.Tap;
+import org.calx.service.Secrets;
 import tools.jackson.databind.JsonNode;
 
 /** A Calx gateway or a venue with Deribit's API: its session, subscriptions, orders and queries. One thread polls it and gets every callback. */
@@ -174,30 +171,21 @@ public final class RpcAdapter implements AutoCloseable {
 
     private Map<String, ?> signature() {
         long timestampMs = Environment.currentTimeMillis();
-        byte[] random = new byte[NONCE_BYTES];
-        Environment.secureRandom().nextBytes(random);
-        String nonce = HexFormat.of().formatHex(random);
-        try {
-            Mac mac = Mac.getInstance("HmacSHA256");
-            mac.init(new SecretKeySpec(login.secret().getBytes(StandardCharsets.UTF_8), "HmacSHA256"));
-            String signature = HexFormat.of()
-                    .formatHex(mac.doFinal((timestampMs + "\n" + nonce + "\n").getBytes(StandardCharsets.UTF_8)));
-            return Map.of(
-                    "grant_type",
-                    "client_signature",
-                    "client_id",
-                    login.key(),
-                    "timestamp",
-                    timestampMs,
-                    "nonce",
-                    nonce,
-                    "data",
-                    "",
-                    "signature",
-                    signature);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        String nonce = Secrets.randomHex(NONCE_BYTES);
+        String signature = Hashes.hmacHex(login.secret(), timestampMs + "\n" + nonce + "\n");
+        return Map.of(
+                "grant_type",
+                "client_signature",
+                "client_id",
+                login.key(),
+                "timestamp",
+                timestampMs,
+                "nonce",
+                nonce,
+                "data",
+                "",
+                "signature",
+                signature);
     }
 
     /** A key that may not change the setting will do if the account has it on already. */

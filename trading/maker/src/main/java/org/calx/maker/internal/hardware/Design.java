@@ -9,12 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.hash.Hashes;
 
 /** The design's files, and the simulator that Verilator makes of them. */
 final class Design {
@@ -42,17 +42,9 @@ final class Design {
         }
     }
 
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     /** Returns the program, which must run in its folder. It is compiled into the user's cache once for each version of the design. */
     static synchronized Path simulator() throws IOException {
-        MessageDigest digest = sha256();
+        MessageDigest digest = Hashes.newSha256();
         FILES.forEach(file -> digest.update(read(file)));
         String cache = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
         String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.concurrent.atomic.AtomicLong;
 import org.calx.api.client.QuoteColumns;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.maker.rows.SideRows;
 import org.calx.pricing.tick.TickColumns;
 import org.calx.pricing.tick.TickKernel;
@@ -50,7 +51,7 @@ public final class QuotePipeline {
 
     /** Returns a SHA-256 that takes every byte of the chip's results from now on. */
     public MessageDigest digestResults() {
-        digest = Design.sha256();
+        digest = Hashes.newSha256();
         return digest;
     }
 

@@ -4,14 +4,13 @@ import static org.calx.grid.protocol.internal.challenge.MatrixProduct.ROW_BYTES;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.grid.protocol.internal.challenge.Challenging.OpenedRow;
 
 /** The SHA-256 tree over an answer's rows. Its root fixes all of them before the venue draws some. */
@@ -51,11 +50,11 @@ public final class RowTree {
         if (data.length != ROW_BYTES + height(product) * HASH_BYTES) {
             return false;
         }
-        byte[] hash = sha256(Arrays.copyOf(data, ROW_BYTES));
+        byte[] hash = Hashes.sha256(Arrays.copyOf(data, ROW_BYTES));
         for (int level = 0; level < height(product); level++) {
             int offset = ROW_BYTES + level * HASH_BYTES;
             byte[] sibling = Arrays.copyOfRange(data, offset, offset + HASH_BYTES);
-            hash = (row >> level) % 2 == 0 ? sha256(hash, sibling) : sha256(sibling, hash);
+            hash = (row >> level) % 2 == 0 ? Hashes.sha256(hash, sibling) : Hashes.sha256(sibling, hash);
         }
         int sum = ByteBuffer.wrap(data).order(ByteOrder.LITTLE_ENDIAN).getInt(block * Integer.BYTES);
         return HexFormat.of().formatHex(hash).equals(root) && sum == product.sum(row, block);
@@ -79,16 +78,8 @@ public final class RowTree {
     }
 
     private byte[] compute(int level, long index) {
-        return level == 0 ? sha256(row(index)) : sha256(hash(level - 1, 2 * index), hash(level - 1, 2 * index + 1));
-    }
-
-    private static byte[] sha256(byte[]... parts) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            Arrays.stream(parts).forEach(digest::update);
-            return digest.digest();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
+        return level == 0
+                ? Hashes.sha256(row(index))
+                : Hashes.sha256(hash(level - 1, 2 * index), hash(level - 1, 2 * index + 1));
     }
 }

@@ -1,0 +1,2 @@
+/** The hash functions that all parts share. */
+package org.calx.api.internal.hash;
