@@ -1,11 +1,11 @@
 package org.calx.app.index;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.calx.api.internal.file.Bundled;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.index.ReferencePrices;
@@ -67,10 +67,8 @@ public final class AttackIndexCommand implements Callable<Integer> {
     }
 
     private static Path builtInTable() throws IOException {
-        Path file = Files.createTempFile("calx-gpu-prices-", ".csv");
-        try (InputStream table = ReferencePrices.class.getResourceAsStream("gpu-prices.csv")) {
-            Files.write(file, table.readAllBytes());
-        }
-        return file;
+        return Files.write(
+                Files.createTempFile("calx-gpu-prices-", ".csv"),
+                Bundled.bytes(ReferencePrices.class, "gpu-prices.csv"));
     }
 }

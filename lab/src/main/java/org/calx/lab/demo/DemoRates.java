@@ -1,11 +1,7 @@
 package org.calx.lab.demo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.file.Bundled;
 import org.calx.index.IndexFixing;
 import org.calx.model.Currency;
 
@@ -70,17 +67,12 @@ public final class DemoRates {
 
     private static NavigableMap<LocalDate, PerEuro> read() {
         NavigableMap<LocalDate, PerEuro> rates = new TreeMap<>();
-        try (InputStream bytes = DemoRates.class.getResourceAsStream("euro-rates.csv")) {
-            new String(bytes.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> Character.isDigit(line.charAt(0)))
-                    .map(line -> line.split(","))
-                    .forEach(cells -> rates.put(
-                            LocalDate.parse(cells[0]),
-                            new PerEuro(new BigDecimal(cells[1]), new BigDecimal(cells[2]))));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Bundled.text(DemoRates.class, "euro-rates.csv")
+                .lines()
+                .filter(line -> Character.isDigit(line.charAt(0)))
+                .map(line -> line.split(","))
+                .forEach(cells -> rates.put(
+                        LocalDate.parse(cells[0]), new PerEuro(new BigDecimal(cells[1]), new BigDecimal(cells[2]))));
         return rates;
     }
 }

@@ -1,13 +1,10 @@
 package org.calx.lab.demo;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.calx.api.client.SequencedClient;
+import org.calx.api.internal.file.Bundled;
 import org.calx.cluster.InProcessExchange;
 import org.calx.index.ReferencePrices;
 import org.calx.maker.Decision;
@@ -62,14 +59,10 @@ public record FlowTrial(List<Double> dailyProfits, Spoofed spoofer) {
 
     /** The settings with the model that {@code calx bench maker-flow} has trained, for the length of a demo's business dates. */
     static MakerSettings trained(MakerSettings settings, DemoConfig config) {
-        try (InputStream file = FlowTrial.class.getResourceAsStream("flow-model.json")) {
-            FlowModel model = FlowModel.ofJson(new String(file.readAllBytes(), StandardCharsets.UTF_8));
-            MakerSettings armed = armed(settings, model.slowed((double) config.dayNs() / DAY_NS));
-            // Without informed traders most orders are noise, so the default limit keeps quotes near the marks.
-            return config.informed() ? armed : Parameters.change(armed, Map.of("flow.max-shift", ""));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        FlowModel model = FlowModel.ofJson(Bundled.text(FlowTrial.class, "flow-model.json"));
+        MakerSettings armed = armed(settings, model.slowed((double) config.dayNs() / DAY_NS));
+        // Without informed traders most orders are noise, so the default limit keeps quotes near the marks.
+        return config.informed() ? armed : Parameters.change(armed, Map.of("flow.max-shift", ""));
     }
 
     /** The first date starts in the middle and does not count. */

@@ -1,8 +1,6 @@
 package org.calx.lab.fills;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -10,11 +8,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.file.Bundled;
 import org.jspecify.annotations.NullMarked;
 
 /** Writes a backtest as one self-contained HTML page, with its tables as CSV files beside it. */
@@ -57,11 +55,9 @@ public final class BacktestReport {
                                 .collect(Collectors.joining()),
                 "events", tables.events().html(),
                 "fills", tables.fills().html());
-        try (InputStream template = Objects.requireNonNull(BacktestReport.class.getResourceAsStream("report.html"))) {
-            String page = SLOT.matcher(new String(template.readAllBytes(), StandardCharsets.UTF_8))
-                    .replaceAll(slot -> Matcher.quoteReplacement(slots.get(slot.group(1))));
-            return Files.writeString(folder.resolve("report.html"), page);
-        }
+        String page = SLOT.matcher(Bundled.text(BacktestReport.class, "report.html"))
+                .replaceAll(slot -> Matcher.quoteReplacement(slots.get(slot.group(1))));
+        return Files.writeString(folder.resolve("report.html"), page);
     }
 
     /** Returns the assumptions and the main figures for a terminal. */

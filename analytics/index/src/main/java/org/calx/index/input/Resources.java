@@ -1,12 +1,8 @@
 package org.calx.index.input;
 
-import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.calx.api.internal.file.Bundled;
 import org.calx.index.ReferencePrices;
 
 /** The tables that the module carries. */
@@ -15,13 +11,10 @@ public final class Resources {
 
     /** The lines of a table without blank lines and lines that begin with #. */
     public static List<String> lines(String name) {
-        try (BufferedReader text = new BufferedReader(new InputStreamReader(open(name), StandardCharsets.UTF_8))) {
-            return text.lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Bundled.text(ReferencePrices.class, name)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 
     /** The rows of a comma-separated table, its header left out. */

@@ -1,13 +1,11 @@
 package org.calx.gateway.contract;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.calx.api.internal.file.Bundled;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.ChannelDeclaration;
 import org.calx.service.method.MethodDeclaration;
@@ -63,10 +61,6 @@ public record Contract(Map<String, List<MethodDeclaration>> groups, List<Channel
     }
 
     private static JsonNode examples() {
-        try (InputStream in = Contract.class.getResourceAsStream(EXAMPLES)) {
-            return ApiJson.MAPPER.readTree(in);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return ApiJson.MAPPER.readTree(Bundled.bytes(Contract.class, EXAMPLES));
     }
 }

@@ -1,13 +1,9 @@
 package org.calx.bridge.chain;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.api.internal.file.Bundled;
 import org.web3j.crypto.ContractUtils;
 import org.web3j.crypto.Hash;
 import tools.jackson.databind.JsonNode;
@@ -100,11 +96,7 @@ public record Transactor(Node node, Wallet wallet) {
 
     /** A file of the compiled contracts, such as {@code Portal.abi.json}. */
     public static String resource(String file) {
-        try (InputStream in = Transactor.class.getResourceAsStream("/org/calx/bridge/contracts/" + file)) {
-            return new String(Objects.requireNonNull(in, file).readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Bundled.text(Transactor.class, "/org/calx/bridge/contracts/" + file);
     }
 
     /** Sends call data. @param to empty to create a contract @return the receipt */

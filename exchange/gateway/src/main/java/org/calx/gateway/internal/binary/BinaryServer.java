@@ -1,8 +1,6 @@
 package org.calx.gateway.internal.binary;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.SocketChannel;
 import java.util.Collections;
 import java.util.Map;
@@ -15,6 +13,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.CloseHelper;
+import org.calx.api.internal.file.Bundled;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.BinaryOptions;
@@ -133,13 +132,7 @@ public final class BinaryServer implements GatewayExtension {
 
     @Override
     public Map<String, Supplier<byte[]>> xmlDocuments() {
-        return Map.of("/binary/" + SCHEMA, () -> {
-            try (InputStream schema = Frames.class.getResourceAsStream(SCHEMA)) {
-                return schema.readAllBytes();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        return Map.of("/binary/" + SCHEMA, () -> Bundled.bytes(Frames.class, SCHEMA));
     }
 
     @Override

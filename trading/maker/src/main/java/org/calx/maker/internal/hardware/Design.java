@@ -1,8 +1,6 @@
 package org.calx.maker.internal.hardware;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
@@ -12,7 +10,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Objects;
+import org.calx.api.internal.file.Bundled;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.hash.Hashes;
 
@@ -35,11 +33,7 @@ final class Design {
     private Design() {}
 
     static byte[] read(String file) {
-        try (InputStream in = Design.class.getResourceAsStream("/hardware/" + file)) {
-            return Objects.requireNonNull(in, file).readAllBytes();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Bundled.bytes(Design.class, "/hardware/" + file);
     }
 
     /** Returns the program, which must run in its folder. It is compiled into the user's cache once for each version of the design. */
