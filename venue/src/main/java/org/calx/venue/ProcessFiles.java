@@ -2,8 +2,6 @@ package org.calx.venue;
 
 import static com.typesafe.config.ConfigUtil.quoteString;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +14,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.config.HostPort;
 import org.calx.cluster.IdleMode;
 import org.calx.service.facts.AccountFacts;
@@ -389,11 +388,7 @@ public final class ProcessFiles {
     }
 
     private String inForce(String rule) {
-        try {
-            Path file = folder.runConfig(rule);
-            return Files.exists(file) ? Files.readString(file).replace(HEADER, "") : "";
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path file = folder.runConfig(rule);
+        return Files.exists(file) ? Unchecked.get(() -> Files.readString(file)).replace(HEADER, "") : "";
     }
 }

@@ -1,12 +1,12 @@
 package org.calx.venue;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.api.internal.hash.Hashes;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -152,11 +152,7 @@ public record VenueFolder(Path path) {
 
     /** Whether a file has exactly this text. */
     static boolean holds(Path file, String text) {
-        try {
-            return Files.exists(file) && Files.readString(file).equals(text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Files.exists(file) && Files.readString(file).equals(text));
     }
 
     /** Replaces a file atomically and durably, and only if its text differs: a changed file restarts the process that reads it. */

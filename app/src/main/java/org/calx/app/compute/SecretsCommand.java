@@ -1,12 +1,11 @@
 package org.calx.app.compute;
 
 import java.io.Console;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.internal.secrets.SecretApi;
@@ -69,11 +68,7 @@ final class SecretsCommand extends GridCall {
             char[] typed = console.readPassword("Value of %s: ", stored);
             return typed == null ? "" : new String(typed);
         }
-        try {
-            return new String(System.in.readNBytes(MAX_INPUT_BYTES), StandardCharsets.UTF_8)
-                    .replaceFirst("\\r?\\n\\z", "");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> new String(System.in.readNBytes(MAX_INPUT_BYTES), StandardCharsets.UTF_8)
+                .replaceFirst("\\r?\\n\\z", ""));
     }
 }

@@ -1,7 +1,6 @@
 package org.calx.app.index;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -12,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import org.calx.api.client.EventFeed;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.index.market.OwnTrades;
 import org.calx.index.market.RowCorrection;
 import org.calx.index.push.IndexService;
@@ -97,12 +97,8 @@ final class LiveTrades implements AutoCloseable {
     }
 
     private void noteCursor() {
-        try {
-            AtomicFile.write(cursorFile, lastEvent + "\n", AtomicFile.Sync.NONE);
-            notedEvent = lastEvent;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> AtomicFile.write(cursorFile, lastEvent + "\n", AtomicFile.Sync.NONE));
+        notedEvent = lastEvent;
     }
 
     /**
@@ -132,22 +128,14 @@ final class LiveTrades implements AutoCloseable {
 
     private void correct(RowCorrection correction) {
         flush();
-        try {
-            service.correctTrade(correction);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> service.correctTrade(correction));
     }
 
     private void flush() {
         if (rows.isEmpty()) {
             return;
         }
-        try {
-            service.acceptTrades(LocalDate.parse(day), rows, lastRow);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> service.acceptTrades(LocalDate.parse(day), rows, lastRow));
         rows.clear();
     }
 

@@ -2,7 +2,6 @@ package org.calx.app.index;
 
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.ExitCode;
 import org.calx.app.StoppedNodes;
 import org.calx.app.UserError;
@@ -105,11 +105,6 @@ public final class TradesIndexCommand implements Callable<Integer> {
     }
 
     private static void write(BufferedWriter text, String line) {
-        try {
-            text.write(line);
-            text.write('\n');
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> text.append(line).append('\n'));
     }
 }

@@ -3,7 +3,6 @@ package org.calx.app.supervision;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.store.Store;
@@ -221,11 +221,8 @@ public final class AuditCommand {
     }
 
     private static NoteKey key(String keyOrFile) {
-        try {
-            String text = Files.isRegularFile(Path.of(keyOrFile)) ? TextFile.read(Path.of(keyOrFile)) : keyOrFile;
-            return Output.checked(() -> NoteKey.parse(text));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Path file = Path.of(keyOrFile);
+        String text = Files.isRegularFile(file) ? Unchecked.get(() -> TextFile.read(file)) : keyOrFile;
+        return Output.checked(() -> NoteKey.parse(text));
     }
 }

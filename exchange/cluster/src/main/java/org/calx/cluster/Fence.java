@@ -5,7 +5,6 @@ import io.aeron.cluster.ClusterControl.ToggleState;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.ClusterCounters;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,6 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.status.CountersReader;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * A file in a node's folder that keeps the node from taking commands because another site is taking over. It outlasts restarts.
@@ -62,12 +62,8 @@ public record Fence(Stage stage, long forkEvent, String forkDigest) {
 
     /** Puts it in force, durably. */
     public void write(Path nodeFolder) {
-        try {
-            DurableFiles.write(
-                    nodeFolder.resolve(FILE), stage + " " + forkEvent + " " + forkDigest + "\n", DurableFiles.PRIVATE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> DurableFiles.write(
+                nodeFolder.resolve(FILE), stage + " " + forkEvent + " " + forkDigest + "\n", DurableFiles.PRIVATE));
     }
 
     /** Makes a running node obey the fence in its folder, until the result is closed. @param stop ends the node */

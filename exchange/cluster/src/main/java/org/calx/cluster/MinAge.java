@@ -1,13 +1,12 @@
 package org.calx.cluster;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToLongFunction;
 import org.calx.api.internal.file.StrictFiles;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * What pruning keeps because it is recent. Ages are those of the files, so a restored node keeps more for a while.
@@ -23,13 +22,9 @@ record MinAge(Path nodeFolder, long cutoffMs) {
 
     /** When the file with this position was last written; 0 if it is missing. */
     long writtenMs(Recording recording, long position) {
-        try {
-            return StrictFiles.attributes(nodeFolder.resolve(recording.fileAt(position)))
-                    .map(found -> found.lastModifiedTime().toMillis())
-                    .orElse(0L);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> StrictFiles.attributes(nodeFolder.resolve(recording.fileAt(position)))
+                .map(found -> found.lastModifiedTime().toMillis())
+                .orElse(0L));
     }
 
     /** Where a recording's first recent file begins, if that is before a limit; else the limit. */

@@ -3,7 +3,6 @@ package org.calx.cluster;
 import io.aeron.cluster.RecordingLog;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * The leadership terms of a copied log. ClusterBackup lists only the terms that its queries happen to see, and lists terms and snapshots before
@@ -31,16 +31,12 @@ final class Terms {
 
     /** Notes a term that the log itself has announced. */
     void add(Term term) {
-        try {
-            Files.writeString(
-                    clusterFolder.toPath().resolve(SEEN),
-                    "\n%d %d %d;".formatted(term.id(), term.basePosition(), term.timestamp()),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND,
-                    StandardOpenOption.SYNC);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> Files.writeString(
+                clusterFolder.toPath().resolve(SEEN),
+                "\n%d %d %d;".formatted(term.id(), term.basePosition(), term.timestamp()),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND,
+                StandardOpenOption.SYNC));
     }
 
     /** Replaces {@code recording.log} with one that has every term and snapshot up to a position, and nothing after it. */

@@ -1,12 +1,12 @@
 package org.calx.lab.chaos;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import org.calx.api.internal.file.Unchecked;
 
 /** A file system of a few megabytes mounted over a folder, whose own content comes back when it is closed. Needs root. */
 final class SmallDisk implements AutoCloseable {
@@ -58,11 +58,7 @@ final class SmallDisk implements AutoCloseable {
 
     /** Gives back the room that {@link #fill} took. */
     void makeRoom() {
-        try {
-            Files.delete(folder.resolve("filler"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> Files.delete(folder.resolve("filler")));
     }
 
     /** Copies what is on it to the folder below, where it stays after {@link #close}. */

@@ -12,6 +12,7 @@ import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.cluster.ClusterNode;
 import org.calx.gateway.auth.FileKeyStore;
 import org.calx.gateway.auth.MasterKey;
@@ -164,16 +165,12 @@ public final class ClusterFolder {
         if (Files.exists(config("emergency"))) {
             return;
         }
-        try {
-            write(
-                    "emergency",
-                    "include \"members.conf\"",
-                    "host = " + network.clientHost(),
-                    "sender = " + DemoRoster.EMERGENCY_SENDER,
-                    "key = " + OPERATOR_KEYS + "/emergency.pem");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> write(
+                "emergency",
+                "include \"members.conf\"",
+                "host = " + network.clientHost(),
+                "sender = " + DemoRoster.EMERGENCY_SENDER,
+                "key = " + OPERATOR_KEYS + "/emergency.pem"));
     }
 
     private void writeMembers(ClusterPlan plan, Network network, int ports) throws IOException {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.support.AtomicFile;
 
 /**
@@ -158,11 +159,8 @@ public final class LocalProcess {
 
     /** Sets its clock, now and when it is started again. @param offset from the machine's clock; it sees it within a second */
     public void setClock(Duration offset) {
-        try {
-            AtomicFile.write(folder.clock(name), Long.toString(offset.toMillis()), AtomicFile.Sync.NONE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(
+                () -> AtomicFile.write(folder.clock(name), Long.toString(offset.toMillis()), AtomicFile.Sync.NONE));
     }
 
     private static long startMillis(ProcessHandle handle) {

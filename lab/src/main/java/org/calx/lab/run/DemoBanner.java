@@ -1,11 +1,10 @@
 package org.calx.lab.run;
 
-import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.fix.ClientFiles;
 import org.calx.lab.demo.DemoGuests;
 
@@ -66,12 +65,7 @@ record DemoBanner(
 
     private void printFixClient(PrintStream out, int port, String key) {
         Path folder = settings.folder().toAbsolutePath().resolve("fix-client");
-        try {
-            String text = ClientFiles.write(folder, port, key, secrets.get(key));
-            out.printf(
-                    "%nA QuickFIX client configuration, also saved as %s:%n%n%s%n", folder.resolve("client.cfg"), text);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String text = Unchecked.get(() -> ClientFiles.write(folder, port, key, secrets.get(key)));
+        out.printf("%nA QuickFIX client configuration, also saved as %s:%n%n%s%n", folder.resolve("client.cfg"), text);
     }
 }

@@ -2,7 +2,6 @@ package org.calx.lab.run;
 
 import com.typesafe.config.ConfigUtil;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.index.ReferencePrices;
 import org.calx.index.methodology.Methodology;
 import org.calx.lab.LabException;
@@ -84,11 +84,7 @@ final class DemoConf {
     }
 
     private static String read(Path path) {
-        try {
-            return Files.readString(path.resolve(VenueFolder.CONFIG));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Files.readString(path.resolve(VenueFolder.CONFIG)));
     }
 
     boolean hasOwnSettings() {

@@ -1,7 +1,6 @@
 package org.calx.lab.scenario;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import org.calx.api.internal.file.Unchecked;
 
 /** Where a scenario's commands and events are written, line by line. */
 abstract class EventLines {
@@ -14,11 +13,7 @@ abstract class EventLines {
 
     /** Writes one line as it is. */
     final void line(String text) {
-        try {
-            out.append(text).append('\n');
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> out.append(text).append('\n'));
     }
 
     /** Writes a line before the next event, unless another takes its place before. */

@@ -1,7 +1,5 @@
 package org.calx.lab.site;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.cluster.ClusterNode;
 import org.calx.service.supervisor.Supervisor;
 import org.calx.venue.Deployment;
@@ -139,14 +138,10 @@ public final class DrillSite implements AutoCloseable {
         command.addAll(new JavaCommand(mainClass, HEAP_BYTES)
                 .of(new VenueProcess(name, Deployment.Admin.NODE, 0, words, "", ""))
                 .command());
-        try {
-            return new ProcessBuilder(command)
-                    .redirectOutput(beside(name + ".out").toFile())
-                    .redirectError(beside(name + ".err").toFile())
-                    .start();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> new ProcessBuilder(command)
+                .redirectOutput(beside(name + ".out").toFile())
+                .redirectError(beside(name + ".err").toFile())
+                .start());
     }
 
     private Path beside(String name) {
@@ -154,11 +149,7 @@ public final class DrillSite implements AutoCloseable {
     }
 
     private String read(String name) {
-        try {
-            return Files.readString(beside(name));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Files.readString(beside(name)));
     }
 
     /** Waits for something that has to come. @throws IllegalStateException if it does not */

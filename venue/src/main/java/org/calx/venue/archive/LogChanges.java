@@ -3,7 +3,6 @@ package org.calx.venue.archive;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.cluster.NodeExtent;
@@ -121,11 +121,7 @@ final class LogChanges {
             }
             Map<String, byte[]> catalogue = new TreeMap<>();
             for (String name : CATALOGUE) {
-                try {
-                    catalogue.put(name, Files.readAllBytes(data.resolve(name)));
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
+                Unchecked.run(() -> catalogue.put(name, Files.readAllBytes(data.resolve(name))));
             }
             JsonNode state = ask("/state");
             layout = new Layout(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.ServiceProvider;
@@ -78,13 +79,9 @@ public final class Isolation {
 
     /** Follows symbolic links, which a copy shares with its original. */
     private static boolean isInside(VenueFolder folder, Path path) {
-        try {
-            return Files.exists(path)
-                    ? path.toRealPath().startsWith(folder.path())
-                    : !Files.isSymbolicLink(path) && isInside(folder, path.getParent());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> Files.exists(path)
+                ? path.toRealPath().startsWith(folder.path())
+                : !Files.isSymbolicLink(path) && isInside(folder, path.getParent()));
     }
 
     /**

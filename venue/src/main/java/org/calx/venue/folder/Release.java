@@ -1,13 +1,12 @@
 package org.calx.venue.folder;
 
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.agrona.IoUtil;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.venue.JsonFile;
 import org.calx.venue.VenueFolder;
 
@@ -23,12 +22,10 @@ public final class Release {
         // A class from an ahead-of-time cache that was built in another folder does not know its jar.
         String firstJar = System.getProperty("java.class.path").split(File.pathSeparator)[0];
         Path stamp = Path.of(firstJar).resolveSibling("commit.txt");
-        try {
-            String commit = Files.exists(stamp) ? Files.readString(stamp).strip() : "";
-            return NUMBER + (commit.isEmpty() ? "" : "+" + commit);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String commit = Files.exists(stamp)
+                ? Unchecked.get(() -> Files.readString(stamp)).strip()
+                : "";
+        return NUMBER + (commit.isEmpty() ? "" : "+" + commit);
     }
 
     /** Records that this build runs the venue. */

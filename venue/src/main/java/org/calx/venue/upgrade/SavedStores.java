@@ -1,7 +1,6 @@
 package org.calx.venue.upgrade;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +11,7 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.ServiceHost;
@@ -40,11 +40,7 @@ public final class SavedStores {
         Inventory.stores(services)
                 .forEach((service, store) -> (Store.isUrl(store) ? databases : files).put(service, store));
         discard(folder);
-        try {
-            Files.createDirectories(place(folder));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> Files.createDirectories(place(folder)));
         files.forEach((service, location) -> {
             try (Store store = Store.at(location, service);
                     Snapshot snapshot = store.snapshot()) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * Observations by day in constant memory: what arrives in any order is given back a day at a time, in the order of arrival.
@@ -71,11 +72,7 @@ public final class DayStore implements AutoCloseable {
     /** The observations of a day in order of arrival, given out once. */
     public List<Observation> take(int epochDay) {
         List<Observation> day = new ArrayList<>();
-        try {
-            readBack(epochDay, day);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> readBack(epochDay, day));
         List<Observation> rest = held.remove(epochDay);
         if (rest != null) {
             day.addAll(rest);

@@ -1,10 +1,6 @@
 package org.calx.index.input;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -14,6 +10,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.calx.api.internal.file.Bundled;
+import org.calx.api.internal.file.Unchecked;
+import org.calx.index.ReferencePrices;
 import org.calx.table.Columns;
 
 /**
@@ -76,11 +75,7 @@ public final class Mapping {
     private static Mapping read(String name) {
         Properties lines = new Properties();
         String resource = "mappings/" + name + ".properties";
-        try (InputStream bytes = Resources.open(resource)) {
-            lines.load(new InputStreamReader(bytes, StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> lines.load(new StringReader(Bundled.text(ReferencePrices.class, resource))));
         return new Mapping(name, lines);
     }
 

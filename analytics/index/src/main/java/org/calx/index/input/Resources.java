@@ -1,6 +1,5 @@
 package org.calx.index.input;
 
-import java.io.InputStream;
 import java.util.List;
 import org.calx.api.internal.file.Bundled;
 import org.calx.index.ReferencePrices;
@@ -20,13 +19,5 @@ public final class Resources {
     /** The rows of a comma-separated table, its header left out. */
     public static List<String[]> rows(String name) {
         return lines(name).stream().skip(1).map(line -> line.split(",", -1)).toList();
-    }
-
-    static InputStream open(String name) {
-        InputStream bytes = ReferencePrices.class.getResourceAsStream(name);
-        if (bytes == null) {
-            throw new IllegalStateException("the module lacks its table " + name);
-        }
-        return bytes;
     }
 }

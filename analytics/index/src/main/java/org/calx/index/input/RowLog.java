@@ -1,7 +1,6 @@
 package org.calx.index.input;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +10,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.index.internal.rows.RejectedRow;
 import org.calx.model.SpreadsheetCell;
 import org.calx.table.LeftOut;
@@ -63,11 +63,7 @@ public final class RowLog implements AutoCloseable {
 
     /** A log that writes nothing and tells. */
     public static RowLog telling(List<Path> inputs, Teller teller) {
-        try {
-            return new RowLog(inputs, Writer.nullWriter(), Writer.nullWriter(), teller);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> new RowLog(inputs, Writer.nullWriter(), Writer.nullWriter(), teller));
     }
 
     /** Sends the warnings about rows that take part unchanged to a consumer; without one they are dropped. */
@@ -147,11 +143,7 @@ public final class RowLog implements AutoCloseable {
     }
 
     private void write(Writer out, int file, String row, String reason) {
-        try {
-            out.write(files.get(file) + "," + row + ",\"" + reason.replace("\"", "'") + "\"\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> out.write(files.get(file) + "," + row + ",\"" + reason.replace("\"", "'") + "\"\n"));
     }
 
     /** Rows by cause. */

@@ -1,11 +1,11 @@
 package org.calx.index.run;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.index.DecimalMicros;
 import org.calx.index.input.Observation;
 import org.calx.index.methodology.IndexName;
@@ -27,11 +27,8 @@ final class OutlierWriter implements AutoCloseable {
         }
         String date = LocalDate.ofEpochDay(row.epochDay()).toString();
         String index = IndexName.of(row.series().model(), row.series().currency());
-        try {
-            out.write(String.join(",", date, index, DecimalMicros.text(row.priceMicros()), cause) + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(
+                () -> out.write(String.join(",", date, index, DecimalMicros.text(row.priceMicros()), cause) + "\n"));
     }
 
     @Override

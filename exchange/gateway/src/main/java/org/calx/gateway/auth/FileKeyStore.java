@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * Secrets in a file, each encrypted with a master key that is kept in another file. A signature can only be checked with the
@@ -90,10 +91,6 @@ public final class FileKeyStore implements KeyStore {
         List<String> lines = new ArrayList<>();
         lines.add(HEADER);
         next.forEach((keyId, secret) -> lines.add(keyId + " " + master.seal(keyId, secret)));
-        try {
-            DurableFiles.write(file, String.join("\n", lines) + "\n", DurableFiles.PRIVATE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> DurableFiles.write(file, String.join("\n", lines) + "\n", DurableFiles.PRIVATE));
     }
 }

@@ -10,10 +10,10 @@ import io.helidon.http.encoding.ContentEncoding;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.Set;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
+import org.calx.api.internal.file.Unchecked;
 
 /** Answers compressed, but for those of fewer than {@value #LEAST_BYTES} bytes, which gain nothing; requests as they are. */
 final class Gzip implements ContentEncoding {
@@ -61,11 +61,7 @@ final class Gzip implements ContentEncoding {
     }
 
     private static OutputStream compressed(OutputStream out) {
-        try {
-            return new Quick(out);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> new Quick(out));
     }
 
     /** Packs a little less in a third of the time, for which other clients wait. */

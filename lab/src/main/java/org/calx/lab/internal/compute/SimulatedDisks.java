@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.Unchecked;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.HttpRpc;
@@ -98,11 +99,8 @@ final class SimulatedDisks {
                 rpc.call("public/grid.agent_get_disk_transfers", new GetDiskTransfers(secret), DiskTransfers.class);
         for (DiskSave save : orders.saves()) {
             Archives archives = new Archives(rpc.with(() -> move(save, Optional.empty())), Routine::pause, _ -> {}, 1);
-            try {
-                move(save, Optional.of(archives.upload(new ByteArrayInputStream(new byte[EMPTY_TAR_BYTES]))));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            Unchecked.run(() ->
+                    move(save, Optional.of(archives.upload(new ByteArrayInputStream(new byte[EMPTY_TAR_BYTES])))));
         }
     }
 

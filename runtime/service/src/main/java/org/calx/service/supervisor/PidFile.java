@@ -7,6 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * The id of a process, with its start time, because the operating system reuses ids, and with the inode of the file's folder, because a copy
@@ -18,11 +19,8 @@ public record PidFile(Path path) {
 
     /** Records a process. */
     public void write(ProcessHandle process) {
-        try {
-            Files.writeString(path, process.pid() + " " + startMs(process) + " " + folderInode() + "\n");
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(
+                () -> Files.writeString(path, process.pid() + " " + startMs(process) + " " + folderInode() + "\n"));
     }
 
     /** The recorded process, if it still runs. */

@@ -58,10 +58,6 @@ public final class StrictFiles {
      * @throws UncheckedIOException if that cannot be found out
      */
     public static boolean existsUnchecked(Path file) {
-        try {
-            return exists(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Unchecked.get(() -> exists(file));
     }
 }

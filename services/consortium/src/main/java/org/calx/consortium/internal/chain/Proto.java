@@ -7,9 +7,8 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnknownFieldSet.Field;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
+import org.calx.api.internal.file.Unchecked;
 
 /**
  * A protobuf message whose fields go by number. The ledger uses a few fields of a few of CometBFT's messages, which is not worth generated code. As
@@ -77,11 +76,7 @@ public final class Proto {
     public byte[] delimited() {
         ByteString message = encoded();
         byte[] bytes = new byte[CodedOutputStream.computeBytesSizeNoTag(message)];
-        try {
-            CodedOutputStream.newInstance(bytes).writeBytesNoTag(message);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Unchecked.run(() -> CodedOutputStream.newInstance(bytes).writeBytesNoTag(message));
         return bytes;
     }
 
