@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.service.store.ChangeLog;
@@ -21,8 +22,8 @@ import org.calx.venue.folder.Roster;
 
 /** What {@code calx up} does before it starts a venue with two {@link Sites}: a standby follows until it is promoted, and a primary makes sure that it still is one. */
 public final class SiteStart {
-    private static final long CHECK_MS = 100;
-    private static final long ASK_AGAIN_MS = 1_000;
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+    private static final Duration ASK_AGAIN_INTERVAL = Duration.ofSeconds(1);
 
     private final VenueFolder folder;
     private final String mainClass;
@@ -89,7 +90,7 @@ public final class SiteStart {
                                         sites.other().admin(),
                                         VenueFolder.quoted(folder.path())));
             }
-            if (!pause(ASK_AGAIN_MS)) {
+            if (!Waits.pauseUnless(stopped, ASK_AGAIN_INTERVAL)) {
                 return false;
             }
         }
@@ -138,17 +139,7 @@ public final class SiteStart {
                                 .formatted(exit.code(), exit.lastLine(), exit.log()));
                     }
                 }
-            } while (pause(CHECK_MS));
-            return false;
-        }
-    }
-
-    /** @return false if stopped */
-    private boolean pause(long ms) {
-        try {
-            return !stopped.await(ms, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+            } while (Waits.pauseUnless(stopped, CHECK_INTERVAL));
             return false;
         }
     }

@@ -2,6 +2,7 @@ package org.calx.app.index;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.config.ExchangeSettings;
 import org.calx.index.push.IndexService;
 import org.calx.lab.demo.DemoRoster;
@@ -73,11 +74,7 @@ final class ExchangeTrades implements AutoCloseable {
     /** Takes no more trades. */
     void stop() {
         ends = true;
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(thread::join);
     }
 
     @Override

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.InProcess;
 import org.calx.app.UserError;
@@ -109,12 +109,7 @@ final class RehearsalVenue implements AutoCloseable {
     }
 
     void pause(Duration time) {
-        try {
-            if (stop.await(time.toNanos(), TimeUnit.NANOSECONDS)) {
-                throw new CancellationException();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        if (!Waits.pauseUnless(stop, time)) {
             throw new CancellationException();
         }
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
@@ -70,11 +70,7 @@ final class OwnProviderAgent {
         Thread thread = Thread.ofPlatform().daemon().name(OwnProvider.NAME).start(own::run);
         return () -> {
             own.stopped.countDown();
-            try {
-                thread.join(STOP_TIMEOUT);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
+            Waits.untilInterrupted(() -> thread.join(STOP_TIMEOUT));
         };
     }
 
@@ -82,9 +78,7 @@ final class OwnProviderAgent {
         try {
             do {
                 check();
-            } while (!stopped.await(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+            } while (Waits.pauseUnless(stopped, CHECK_INTERVAL));
         } finally {
             stopAgent();
         }

@@ -1,12 +1,13 @@
 package org.calx.app.venue;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.Ending;
 import org.calx.app.ExitCode;
 import org.calx.app.InProcess;
@@ -55,7 +56,7 @@ import picocli.CommandLine.Spec;
 public final class UpCommand implements Callable<Integer> {
     static final long LAUNCHER_HEAP_BYTES = 768L << 20;
 
-    private static final long HANDOVER_CHECK_MS = 1_000;
+    private static final Duration HANDOVER_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     @Spec
     private CommandSpec spec;
@@ -282,16 +283,12 @@ public final class UpCommand implements Callable<Integer> {
     private static Optional<List<String>> awaitEndOrHandover(VenueFolder folder, LocalVenue venue) {
         CountDownLatch ended = new CountDownLatch(1);
         venue.ended().whenComplete((_, _) -> ended.countDown());
-        try {
-            while (!ended.await(HANDOVER_CHECK_MS, TimeUnit.MILLISECONDS)) {
-                Optional<Handover> request = Handover.accept(folder);
-                if (request.isPresent()) {
-                    notice("handing the venue over to another build");
-                    return request.map(Handover::next);
-                }
+        while (Waits.pauseUnless(ended, HANDOVER_CHECK_INTERVAL)) {
+            Optional<Handover> request = Handover.accept(folder);
+            if (request.isPresent()) {
+                notice("handing the venue over to another build");
+                return request.map(Handover::next);
             }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
         }
         venue.awaitEnd();
         return Optional.empty();

@@ -20,6 +20,7 @@ import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.calx.api.client.SteadyClock;
 import org.calx.api.client.internal.Wakeups;
+import org.calx.api.internal.env.Waits;
 import org.calx.cluster.internal.DriverTimeout;
 
 /** Media driver and archive, both on one thread: started, run and closed on it. */
@@ -81,11 +82,7 @@ final class MediaThread implements AutoCloseable {
     public void close() {
         running = false;
         LockSupport.unpark(thread);
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(thread::join);
     }
 
     private void run() {

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.event.EventReader;
+import org.calx.api.internal.env.Waits;
 import org.calx.cluster.ClientDriver;
 import org.calx.cluster.IdleMode;
 import org.calx.cluster.NodeState;
@@ -99,7 +100,7 @@ public final class ChaosRun {
             }
         } finally {
             traders.forEach(ChaosTrader::stop);
-            threads.forEach(ChaosRun::join);
+            threads.forEach(thread -> Waits.untilInterrupted(thread::join));
         }
         progress.accept("the traders rest");
         cluster.market().ifPresent(LocalProcess::terminate);
@@ -224,13 +225,5 @@ public final class ChaosRun {
                 traders.stream().flatMap(trader -> trader.notes().stream()).toList();
         long uncertain = notes.stream().filter(OrderNote::uncertain).count();
         return new Outcome(notes.size(), uncertain, events, faults, checker.findings());
-    }
-
-    private static void join(Thread thread) {
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

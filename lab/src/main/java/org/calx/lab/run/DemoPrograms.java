@@ -13,6 +13,7 @@ import org.calx.api.client.AeronEndpoint;
 import org.calx.api.client.AeronExchangeClient;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.ExchangeConnection;
+import org.calx.api.internal.env.Waits;
 import org.calx.cluster.ClientDriver;
 import org.calx.gateway.internal.DemoControls;
 import org.calx.index.ReferencePrices;
@@ -214,11 +215,7 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
     synchronized void stop() {
         tour.close();
         market.stop();
-        try {
-            thread.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(thread::join);
         releaseOperator();
     }
 

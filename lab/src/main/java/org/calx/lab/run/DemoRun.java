@@ -15,6 +15,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.calx.api.client.EventFeed;
 import org.calx.api.event.ExchangeEvent;
+import org.calx.api.internal.env.Waits;
 import org.calx.cluster.NodeState;
 import org.calx.lab.LabException;
 import org.calx.lab.demo.DemoGuests;
@@ -177,7 +178,7 @@ public final class DemoRun {
         while (length.isEmpty() || System.nanoTime() - startNs < length.get().toNanos()) {
             throwIfFailed(all);
             read(events);
-            if (await(stop, LOOK_NS)) {
+            if (!Waits.pauseUnless(stop, Duration.ofNanos(LOOK_NS))) {
                 return;
             }
         }
@@ -222,15 +223,6 @@ public final class DemoRun {
             Throwable failure = all.failure().join();
             throw new LabException(
                     LabException.Kind.FAILED, "the exchange has stopped: " + failure.getMessage(), failure);
-        }
-    }
-
-    private static boolean await(CountDownLatch latch, long nanos) {
-        try {
-            return latch.await(nanos, TimeUnit.NANOSECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return true;
         }
     }
 }

@@ -91,11 +91,7 @@ public final class ArchiveProcess {
                 }));
         return () -> {
             thread.interrupt();
-            try {
-                Waits.join(thread, STOP_TIMEOUT);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
+            Waits.untilInterrupted(() -> Waits.join(thread, STOP_TIMEOUT));
         };
     }
 

@@ -117,14 +117,7 @@ public final class BackupSchedule implements AutoCloseable {
     }
 
     private void run() {
-        try {
-            while (true) {
-                step(Environment.now());
-                Waits.sleep(CHECK_INTERVAL);
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.repeat(CHECK_INTERVAL, () -> step(Environment.now()));
     }
 
     /** Takes a backup if one is due. A copy takes none, because it would replace the live venue's. */
@@ -256,10 +249,6 @@ public final class BackupSchedule implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(thread::join);
     }
 }

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.agrona.IoUtil;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.UserError;
 import org.calx.service.store.StoreException;
 import org.calx.support.cold.ColdBucket;
@@ -39,17 +40,13 @@ public final class ColdMover {
             IoUtil.deleteIfExists(ColdScrub.file(folder).toFile());
             return () -> {};
         }
-        return Thread.ofPlatform().daemon().name("cold-files").start(() -> {
-            try {
-                while (true) {
+        return Thread.ofPlatform()
+                .daemon()
+                .name("cold-files")
+                .start(() -> Waits.repeat(INTERVAL, () -> {
                     move(folder, bucket.get(), notices);
                     scrub(folder, bucket.get(), notices);
-                    Thread.sleep(INTERVAL);
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        })::interrupt;
+                }))::interrupt;
     }
 
     private static void move(VenueFolder folder, ColdBucket bucket, Consumer<String> notices) {

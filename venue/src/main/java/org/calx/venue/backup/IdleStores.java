@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.env.Waits;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.UserError;
 import org.calx.app.config.ConfigFile;
@@ -58,16 +59,9 @@ public final class IdleStores {
             return () -> {};
         }
         IdleStores stores = new IdleStores(folder, process -> AdminClient.isReady(process.admin()), notices);
-        return Thread.ofPlatform().daemon().name("idle-stores").start(() -> {
-            try {
-                while (true) {
-                    stores.check();
-                    Thread.sleep(INTERVAL);
-                }
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
-        })::interrupt;
+        Thread thread =
+                Thread.ofPlatform().daemon().name("idle-stores").start(() -> Waits.repeat(INTERVAL, stores::check));
+        return thread::interrupt;
     }
 
     /** The hold ends only once each service is ready, and so has renewed its own. */

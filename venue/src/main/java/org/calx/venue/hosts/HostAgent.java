@@ -2,6 +2,7 @@ package org.calx.venue.hosts;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -9,13 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.HostPort;
@@ -34,7 +35,7 @@ import org.calx.venue.hosts.link.LinkServer;
  * The part of {@code calx up} that makes a folder one of a venue's hosts. It rests until there is a {@link Roster}.
  */
 public final class HostAgent implements AutoCloseable {
-    private static final long ROUND_MS = 1_000;
+    private static final Duration ROUND = Duration.ofSeconds(1);
     private static final int ROUNDS_PER_SCAN = 3;
     private static final int ROUNDS_PER_FULL_SCAN = 4 * ROUNDS_PER_SCAN;
 
@@ -81,7 +82,7 @@ public final class HostAgent implements AutoCloseable {
         }
         roster().ifPresent(this::listen);
         Thread.ofPlatform().daemon().name("calx-hosts").start(() -> {
-            while (pause()) {
+            while (Waits.pauseUnless(stopped, ROUND)) {
                 round();
             }
         });
@@ -267,7 +268,7 @@ public final class HostAgent implements AutoCloseable {
                 reported = obstacle.get();
                 notices.accept("waiting for " + reported);
             }
-            if (!pause()) {
+            if (!Waits.pauseUnless(stopped, ROUND)) {
                 return false;
             }
         }
@@ -300,16 +301,6 @@ public final class HostAgent implements AutoCloseable {
     public synchronized boolean onEnded() {
         running = null;
         return mustRestart.getAndSet(false) && stopped.getCount() > 0;
-    }
-
-    /** @return false if stopped */
-    private boolean pause() {
-        try {
-            return !stopped.await(ROUND_MS, TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     /** Makes {@link #awaitTurn} return, and rules out a restart. Any thread may call it. */

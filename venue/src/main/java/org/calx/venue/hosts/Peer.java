@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.folder.Roster;
@@ -39,14 +40,10 @@ final class Peer implements AutoCloseable {
     }
 
     private void follow() {
-        try {
-            do {
-                ask();
-                tried.countDown();
-            } while (!closed.await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        do {
+            ask();
+            tried.countDown();
+        } while (Waits.pauseUnless(closed, INTERVAL));
     }
 
     private void ask() {

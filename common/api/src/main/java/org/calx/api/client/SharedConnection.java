@@ -13,6 +13,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.calx.api.client.internal.Wakeups;
 import org.calx.api.event.EventReader;
+import org.calx.api.internal.env.Waits;
 import org.calx.api.wire.EventDecoder;
 
 /**
@@ -148,11 +149,7 @@ final class SharedConnection implements Closeable {
             // It waits ten seconds for each node that is gone.
             thread.interrupt();
         }
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(thread::join);
         log.disconnect();
     }
 

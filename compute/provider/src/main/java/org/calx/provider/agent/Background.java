@@ -77,11 +77,7 @@ final class Background implements AutoCloseable {
                 tasks.remove(job);
                 Thread thread = threads.remove(job);
                 thread.interrupt();
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
+                Waits.untilInterrupted(thread::join);
             }
         }
     }

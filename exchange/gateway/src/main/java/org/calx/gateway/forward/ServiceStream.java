@@ -45,14 +45,7 @@ final class ServiceStream implements Runnable {
 
     @Override
     public void run() {
-        try {
-            while (true) {
-                tryEachInstance();
-                Waits.sleep(RETRY_DELAY);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.repeat(RETRY_DELAY, this::tryEachInstance);
     }
 
     private void tryEachInstance() throws InterruptedException {

@@ -270,10 +270,6 @@ public final class ExchangeLoop implements AutoCloseable {
     public void close() {
         running = false;
         sockets.readiness().wake();
-        try {
-            Waits.join(thread, Duration.ofSeconds(5));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(() -> Waits.join(thread, Duration.ofSeconds(5)));
     }
 }

@@ -242,11 +242,7 @@ public final class Dispatcher {
     public void pause(Session session) {
         long pauseMs = rates.pauseMs(session.limitKey());
         if (pauseMs > 0) {
-            try {
-                Waits.sleep(pauseMs);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+            Waits.untilInterrupted(() -> Waits.sleep(pauseMs));
         }
     }
 

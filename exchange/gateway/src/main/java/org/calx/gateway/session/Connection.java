@@ -361,11 +361,8 @@ public final class Connection implements Subscriber {
 
     /** Waits until the other end has been told so, for a bounded time. */
     public void awaitGone() {
-        try {
-            Waits.await(ended, Math.clamp(goneByNs - Environment.nanoTime(), 1, GRACE_NS), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(() ->
+                Waits.await(ended, Math.clamp(goneByNs - Environment.nanoTime(), 1, GRACE_NS), TimeUnit.NANOSECONDS));
     }
 
     private final class Ending implements Outbound.Listener {

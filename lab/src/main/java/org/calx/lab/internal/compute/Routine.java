@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.calx.api.internal.env.Waits;
 import org.calx.grid.client.BuyerClient;
 import org.calx.grid.client.Rpc;
 import org.calx.grid.client.RpcException;
@@ -89,10 +90,6 @@ public final class Routine implements AutoCloseable {
     public void close() {
         isClosed = true;
         thread.interrupt();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waits.untilInterrupted(thread::join);
     }
 }

@@ -51,11 +51,7 @@ public record DrillSchedule(VenueFolder folder, String mainClass, Consumer<Strin
                 Thread.ofPlatform().daemon().name("drills").unstarted(() -> run(hadArchive, restartCopies)));
         return () -> {
             thread.interrupt();
-            try {
-                Waits.join(thread, STOP_TIMEOUT);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
+            Waits.untilInterrupted(() -> Waits.join(thread, STOP_TIMEOUT));
             stopCopies.get().run();
         };
     }

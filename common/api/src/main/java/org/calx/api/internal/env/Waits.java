@@ -18,7 +18,46 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** The JDK's timed waits, under their names and with their results, on the clock of the {@link Environment}. */
 public final class Waits {
+    /** Work that an interrupt can end. */
+    public interface Waiting {
+        /** Does the work. */
+        void run() throws InterruptedException;
+    }
+
     private Waits() {}
+
+    /** Runs work that waits, for a caller that cannot pass an interrupt on. An interrupt ends the work, and stays set on the thread. */
+    public static void untilInterrupted(Waiting work) {
+        try {
+            work.run();
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Runs a step and sleeps, again and again, until the thread is interrupted. The interrupt stays set. */
+    public static void repeat(Duration pause, Waiting step) {
+        untilInterrupted(() -> {
+            while (true) {
+                step.run();
+                sleep(pause);
+            }
+        });
+    }
+
+    /**
+     * Pauses between the rounds of a loop that a latch stops. An interrupt stops it too, and stays set.
+     *
+     * @return whether the loop goes on
+     */
+    public static boolean pauseUnless(CountDownLatch stopped, Duration pause) {
+        try {
+            return !await(stopped, pause.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
 
     /** Parks until the thread is unparked or the time has passed. */
     public static void parkNanos(long maxNs) {
