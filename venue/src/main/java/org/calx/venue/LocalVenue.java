@@ -8,13 +8,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.calx.annotation.Internal;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.UserError;
 import org.calx.app.config.CalendarFile;
 import org.calx.operations.OperatorError;
@@ -113,7 +113,7 @@ public final class LocalVenue implements AutoCloseable {
     /** Starts everything, and waits until orders can be margined. @return false if it was stopped before */
     public boolean start() {
         supervisor = Thread.ofPlatform().name("calx-supervisor").start(this::run);
-        return await(started);
+        return Waits.result(started);
     }
 
     /** Returns how long ago the supervisor last looked at its processes. Any thread may ask. */
@@ -134,7 +134,7 @@ public final class LocalVenue implements AutoCloseable {
 
     /** Waits until all has stopped, and throws the reason unless that was {@link #stop}. */
     public void awaitEnd() {
-        await(ended);
+        Waits.result(ended);
     }
 
     /** Does work as the founding operator, who knows the accounts. */
@@ -282,14 +282,6 @@ public final class LocalVenue implements AutoCloseable {
         return folder.path().startsWith(here) && !folder.path().equals(here) && System.getenv("CALX_VENUE") == null
                 ? here.relativize(folder.path())
                 : folder.path();
-    }
-
-    private static <T> T await(CompletableFuture<T> result) {
-        try {
-            return result.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
     }
 
     /** Begins to stop. Any thread may call it. */

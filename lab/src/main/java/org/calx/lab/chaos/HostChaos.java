@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.InProcess;
 import org.calx.lab.LabException;
 import org.calx.lab.chaos.ChaosCustomers.Account;
@@ -289,13 +290,6 @@ final class HostChaos {
     }
 
     private static boolean await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(CHECK_NS);
-        }
-        return true;
+        return Waits.until(condition, TIMEOUT, CHECK_NS);
     }
 }

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.CloseHelper;
@@ -126,14 +125,9 @@ final class DemoPrograms implements DemoHost, AutoCloseable {
     }
 
     private void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + SETUP_TIMEOUT.toNanos();
-        while (!condition.getAsBoolean() && thread.isAlive()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new LabException(
-                        LabException.Kind.FAILED,
-                        "the market was not ready within " + SETUP_TIMEOUT.toSeconds() + " s");
-            }
-            LockSupport.parkNanos(CHECK_NS);
+        if (!Waits.until(() -> condition.getAsBoolean() || !thread.isAlive(), SETUP_TIMEOUT, CHECK_NS)) {
+            throw new LabException(
+                    LabException.Kind.FAILED, "the market was not ready within " + SETUP_TIMEOUT.toSeconds() + " s");
         }
         if (failure.isDone()) {
             throw new LabException(

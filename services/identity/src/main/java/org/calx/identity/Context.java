@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.calx.api.client.CommandOutcome;
@@ -80,11 +79,7 @@ final class Context {
     }
 
     static <T> T await(CompletableFuture<T> result) {
-        try {
-            return Waits.orTimeout(result, TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        return Waits.result(Waits.orTimeout(result, TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 
     AccountView account(int accountId) {

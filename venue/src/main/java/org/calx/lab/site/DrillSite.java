@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Waits;
 import org.calx.api.internal.file.Unchecked;
 import org.calx.cluster.ClusterNode;
 import org.calx.service.supervisor.Supervisor;
@@ -154,12 +154,8 @@ public final class DrillSite implements AutoCloseable {
 
     /** Waits for something that has to come. @throws IllegalStateException if it does not */
     public static void await(String what, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("waited " + TIMEOUT.toMinutes() + " minutes for " + what);
-            }
-            LockSupport.parkNanos(RETRY_NS);
+        if (!Waits.until(condition, TIMEOUT, RETRY_NS)) {
+            throw new IllegalStateException("waited " + TIMEOUT.toMinutes() + " minutes for " + what);
         }
     }
 

@@ -12,12 +12,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
+import org.calx.api.internal.env.Waits;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
@@ -327,14 +327,7 @@ public final class Promotion {
     }
 
     private static boolean await(Duration timeout, BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(RETRY_NS);
-        }
-        return true;
+        return Waits.until(condition, timeout, RETRY_NS);
     }
 
     /**

@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Waits;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.venue.VenueFolder;
@@ -110,13 +111,6 @@ final class Takeover {
     }
 
     private static boolean await(BooleanSupplier condition, Duration timeout) {
-        long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                return false;
-            }
-            LockSupport.parkNanos(CHECK_NS);
-        }
-        return true;
+        return Waits.until(condition, timeout, CHECK_NS);
     }
 }

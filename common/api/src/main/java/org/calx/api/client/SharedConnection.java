@@ -85,12 +85,8 @@ final class SharedConnection implements Closeable {
      * @throws IllegalStateException if none answers in time
      */
     long lastEvent(Duration timeout) {
-        long deadlineNs = System.nanoTime() + timeout.toNanos();
-        while (startSequence < 0) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("no cluster node answers at " + endpoint.archives());
-            }
-            LockSupport.parkNanos(POLL_NS);
+        if (!Waits.until(() -> startSequence >= 0, timeout, POLL_NS)) {
+            throw new IllegalStateException("no cluster node answers at " + endpoint.archives());
         }
         return Math.max(startSequence, lastSequence);
     }

@@ -17,11 +17,11 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import org.agrona.CloseHelper;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.env.Waits;
 import org.calx.model.internal.GapRules;
 import org.calx.support.cold.ColdFiles;
 
@@ -140,12 +140,8 @@ public final class Transaction {
 
     /** The connection and its statements are the writer's until this returns. A failed writer fails every later call too. */
     private void awaitWriter() {
-        try {
-            if (writer != null) {
-                writer.join();
-            }
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        if (writer != null) {
+            Waits.result(writer);
         }
     }
 

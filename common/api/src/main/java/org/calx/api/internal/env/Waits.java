@@ -3,6 +3,7 @@ package org.calx.api.internal.env;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -57,6 +59,22 @@ public final class Waits {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /**
+     * Checks a condition after each pause, until it holds or the time has passed. An interrupt does not end the wait.
+     *
+     * @return whether it holds
+     */
+    public static boolean until(BooleanSupplier condition, Duration timeout, long pauseNs) {
+        long deadlineNs = Environment.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (Environment.nanoTime() - deadlineNs > 0) {
+                return false;
+            }
+            parkNanos(pauseNs);
+        }
+        return true;
     }
 
     /** Parks until the thread is unparked or the time has passed. */
@@ -150,6 +168,15 @@ public final class Waits {
             throw new TimeoutException();
         }
         return future.get();
+    }
+
+    /** Waits for the future's result. An unchecked failure is thrown as it is, without the wrapper that {@code join} adds. */
+    public static <T> T result(CompletableFuture<T> future) {
+        try {
+            return future.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /** Returns the future, which fails with a {@link TimeoutException} unless it completes in time. */

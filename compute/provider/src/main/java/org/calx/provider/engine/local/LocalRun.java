@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.calx.api.internal.env.Waits;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
@@ -147,10 +147,7 @@ record LocalRun(JobKey job, Path folder) {
     }
 
     static void await(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + MAX_WAIT.toNanos();
-        while (!condition.getAsBoolean() && System.nanoTime() - deadlineNs < 0) {
-            LockSupport.parkNanos(POLL_INTERVAL.toNanos());
-        }
+        Waits.until(condition, MAX_WAIT, POLL_INTERVAL.toNanos());
     }
 
     /** Whether it is a container of Podman's. */
