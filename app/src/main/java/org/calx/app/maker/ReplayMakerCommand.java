@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.app.config.RulesFile;
@@ -133,15 +133,11 @@ public final class ReplayMakerCommand implements Callable<Integer> {
         if (!Files.isDirectory(place)) {
             throw new UserError(ExitCode.NOT_FOUND, "there is no " + place);
         }
-        try (Stream<Path> files = Files.list(place)) {
-            List<Path> found = files.filter(file -> file.toString().endsWith(".txt"))
-                    .sorted()
-                    .toList();
-            if (found.isEmpty()) {
-                throw new UserError(ExitCode.NOT_FOUND, "there are no recordings in " + place);
-            }
-            return found;
+        List<Path> found = StrictFiles.list(place, ".*\\.txt");
+        if (found.isEmpty()) {
+            throw new UserError(ExitCode.NOT_FOUND, "there are no recordings in " + place);
         }
+        return found;
     }
 
     private <T> T read(Path recording, Reading<T> reading) throws IOException {

@@ -12,10 +12,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.calx.api.client.AeronEndpoint;
+import org.calx.api.internal.file.StrictFiles;
 
 /**
  * A node's folder, held by one live process at a time. The lock is the operating system's and ends with the process,
@@ -152,14 +152,8 @@ final class NodeFolder implements AutoCloseable {
     }
 
     private static void removeMarks(File folder, String prefix) throws IOException {
-        if (!folder.isDirectory()) {
-            return;
-        }
-        try (Stream<Path> files = Files.list(folder.toPath())) {
-            for (Path file : files.filter(f -> f.getFileName().toString().startsWith(prefix))
-                    .toList()) {
-                Files.deleteIfExists(file);
-            }
+        for (Path file : StrictFiles.list(folder.toPath(), prefix + ".*")) {
+            Files.deleteIfExists(file);
         }
     }
 }

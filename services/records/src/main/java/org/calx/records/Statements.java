@@ -14,9 +14,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.service.store.Transaction;
 import org.calx.support.AtomicFile;
 import org.calx.support.cold.ColdFiles;
@@ -207,14 +207,7 @@ final class Statements {
     }
 
     private static List<Path> list(Path parent, String pattern) throws IOException {
-        if (!Files.isDirectory(parent)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(parent)) {
-            return files.filter(file -> file.getFileName().toString().matches(pattern))
-                    .sorted()
-                    .toList();
-        }
+        return Files.isDirectory(parent) ? StrictFiles.list(parent, pattern) : List.of();
     }
 
     private static byte[] packed(Path file) {

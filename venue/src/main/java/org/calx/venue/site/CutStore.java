@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.IoUtil;
 import org.calx.api.internal.file.DurableFiles;
@@ -99,13 +98,11 @@ final class CutStore implements AutoCloseable {
 
     private void applyStores(Cut cut) throws IOException {
         Path stores = createPrivate(folder.site().resolve(Cut.STORES));
-        try (Stream<Path> files = Files.list(stores)) {
-            for (Path file : files.toList()) {
-                // Its service has been disabled, or its store pinned.
-                String service = file.getFileName().toString().replaceFirst("\\..*", "");
-                if (!cut.stores().containsKey(service)) {
-                    delete(service);
-                }
+        for (Path file : StrictFiles.list(stores)) {
+            // Its service has been disabled, or its store pinned.
+            String service = file.getFileName().toString().replaceFirst("\\..*", "");
+            if (!cut.stores().containsKey(service)) {
+                delete(service);
             }
         }
         for (String service : cut.stores().keySet()) {

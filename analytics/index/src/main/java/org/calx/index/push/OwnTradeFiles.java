@@ -10,9 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.LocalDate;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.file.DurableFiles;
 import org.calx.api.internal.file.StrictFiles;
@@ -35,12 +33,7 @@ final class OwnTradeFiles {
 
     OwnTradeFiles(Path folder) throws IOException {
         this.folder = folder;
-        List<Path> newestFirst;
-        try (Stream<Path> files = Files.list(folder)) {
-            newestFirst = files.filter(file -> file.getFileName().toString().startsWith(PREFIX))
-                    .sorted(Comparator.reverseOrder())
-                    .toList();
-        }
+        List<Path> newestFirst = StrictFiles.list(folder, PREFIX + ".*").reversed();
         for (Path file : newestFirst) {
             lastEvent = cutAfterMark(file);
             if (lastEvent > 0) {

@@ -14,8 +14,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.index.input.ObservationCsv;
 import org.calx.index.input.TableReader;
 
@@ -85,11 +85,7 @@ final class PushStore {
 
     /** The input files, oldest first. */
     List<Path> inputs() throws IOException {
-        try (Stream<Path> files = Files.list(inputs)) {
-            return files.filter(file -> file.toString().endsWith(".csv"))
-                    .sorted()
-                    .toList();
-        }
+        return StrictFiles.list(inputs, ".*\\.csv");
     }
 
     /** Keeps a body: its rows that take part, as lines, and what became of all. The receipt comes last. */

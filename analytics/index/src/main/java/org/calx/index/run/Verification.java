@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.index.internal.evidence.FixingEvidence;
 import org.calx.index.internal.evidence.RentalReport;
 import org.calx.index.methodology.IndexName;
@@ -94,12 +95,7 @@ public record Verification(List<String> faults, long prints, String publicKey) {
             }
             comparePrints(log, again.resolve("fixings.csv"), faults);
         } finally {
-            try (Stream<Path> left = Files.list(again)) {
-                for (Path file : left.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(again);
+            StrictFiles.deleteTree(again);
         }
     }
 

@@ -13,7 +13,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 
 /**
  * The messages of one session that can be resent, in files named by their first sequence number. One thread appends; any
@@ -53,11 +53,8 @@ public final class MessageLog {
         if (!Files.isDirectory(folder)) {
             return;
         }
-        try (Stream<Path> files = Files.list(folder)) {
-            files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("\\d{1,10}"))
-                    .map(Integer::valueOf)
-                    .forEach(segments::add);
+        for (Path file : StrictFiles.list(folder, "\\d{1,10}")) {
+            segments.add(Integer.valueOf(file.getFileName().toString()));
         }
         while (!segments.isEmpty() && segments.last() >= nextSequence) {
             Files.delete(segment(segments.pollLast()));

@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.api.internal.file.Unchecked;
 import org.calx.grid.api.Tasks.Ticket;
 import org.calx.grid.client.Archives;
@@ -71,12 +71,9 @@ final class SimulatedDisks {
     }
 
     private List<Long> present() throws IOException {
-        try (Stream<Path> files = Files.list(Files.createDirectories(folder))) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("\\d+"))
-                    .map(Long::valueOf)
-                    .toList();
-        }
+        return StrictFiles.list(Files.createDirectories(folder), "\\d+").stream()
+                .map(file -> Long.valueOf(file.getFileName().toString()))
+                .toList();
     }
 
     private void meter(SimulatedCluster cluster, long nowS) {

@@ -21,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.calx.api.internal.file.DurableFiles;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.api.internal.hash.Hashes;
 import org.calx.app.config.ConfigFile;
 import org.calx.service.PrivateFiles;
@@ -233,13 +234,11 @@ public final class ColdFiles {
 
     /** Deletes the copies that have been unused for longest. */
     private static void trim(Path cache) throws IOException {
-        List<Map.Entry<Long, File>> copies;
-        try (Stream<Path> entries = Files.list(cache)) {
-            copies = entries.map(Path::toFile)
-                    .map(copy -> Map.entry(-copy.lastModified(), copy))
-                    .sorted(Map.Entry.comparingByKey())
-                    .toList();
-        }
+        List<Map.Entry<Long, File>> copies = StrictFiles.list(cache).stream()
+                .map(Path::toFile)
+                .map(copy -> Map.entry(-copy.lastModified(), copy))
+                .sorted(Map.Entry.comparingByKey())
+                .toList();
         long bytes = 0;
         for (Map.Entry<Long, File> copy : copies) {
             bytes += copy.getValue().length();

@@ -7,7 +7,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 
@@ -56,10 +56,8 @@ public final class Templates {
                         "assemblyscript/package.json",
                         example + "/payoff.wasm");
         try {
-            try (Stream<Path> present = Files.list(Files.createDirectories(folder))) {
-                if (present.findAny().isPresent()) {
-                    throw new UserError(ExitCode.CONFLICT, folder + " is not empty");
-                }
+            if (!StrictFiles.list(Files.createDirectories(folder)).isEmpty()) {
+                throw new UserError(ExitCode.CONFLICT, folder + " is not empty");
             }
             List<String> names = new ArrayList<>();
             for (String resource : resources) {

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
-import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.maker.VenueRefusal;
 import org.calx.maker.port.WireLine.Kind;
 
@@ -53,7 +52,7 @@ public final class Playback {
             try {
                 return play(door, products, new Script(lines, folder), viewer);
             } finally {
-                delete(folder);
+                StrictFiles.deleteTree(folder);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -94,14 +93,6 @@ public final class Playback {
             call.run();
         } catch (IllegalArgumentException e) {
             script.differ(e.getMessage());
-        }
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
         }
     }
 }

@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.calx.api.internal.file.StrictFiles;
 import org.calx.index.input.InputException;
 import org.calx.index.methodology.Methodology;
@@ -171,13 +170,11 @@ public final class RentalFiles {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.equals(listedFile)
-                            || file.equals(frozenFile)
-                            || file.getFileName().toString().matches("\\d{4}-\\d{2}\\.csv"))
-                    .sorted()
-                    .toList();
-        }
+        return StrictFiles.list(folder).stream()
+                .filter(file -> file.equals(listedFile)
+                        || file.equals(frozenFile)
+                        || file.getFileName().toString().matches("\\d{4}-\\d{2}\\.csv"))
+                .toList();
     }
 
     /**

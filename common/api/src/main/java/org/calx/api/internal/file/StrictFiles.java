@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,6 +39,13 @@ public final class StrictFiles {
         }
     }
 
+    /** Returns the entries of {@link #list(Path)} whose whole name matches a regular expression. */
+    public static List<Path> list(Path folder, String namePattern) throws IOException {
+        return list(folder).stream()
+                .filter(entry -> entry.getFileName().toString().matches(namePattern))
+                .toList();
+    }
+
     /** A file's kind, size and times; empty if there is no such file. */
     public static Optional<BasicFileAttributes> attributes(Path file) throws IOException {
         try {
@@ -59,5 +67,14 @@ public final class StrictFiles {
      */
     public static boolean existsUnchecked(Path file) {
         return Unchecked.get(() -> exists(file));
+    }
+
+    /** Deletes a folder with all that is in it. It removes links, and does not follow them. */
+    public static void deleteTree(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.walk(folder)) {
+            for (Path entry : entries.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(entry);
+            }
+        }
     }
 }

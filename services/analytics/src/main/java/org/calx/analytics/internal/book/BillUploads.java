@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import org.calx.analytics.internal.bill.BillReader;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.index.input.InputException;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.DataHandler;
@@ -130,12 +131,7 @@ final class BillUploads implements DataHandler {
             if (reader != null) {
                 reader.destroyForcibly().onExit().join();
             }
-            try (var files = Files.list(folder)) {
-                for (Path file : files.toList()) {
-                    Files.delete(file);
-                }
-            }
-            Files.delete(folder);
+            StrictFiles.deleteTree(folder);
         }
     }
 

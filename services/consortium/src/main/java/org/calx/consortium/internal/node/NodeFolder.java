@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.api.internal.file.StrictFiles;
 import org.calx.consortium.LedgerJson;
 import org.calx.consortium.Limits;
 import org.calx.consortium.Member;
@@ -98,9 +99,7 @@ public record NodeFolder(Path path) {
         boolean isLocal = address.matches("(localhost|127\\.[\\d.]+|\\[::1]):\\d+");
         Settings settings = new Settings(isLocal ? address : "0.0.0.0:" + Card.port(address), rpc, List.of());
         Headers.require(Card.port(address) != Card.port(rpc), "the address and the RPC need different ports");
-        try (Stream<Path> files = Files.list(Files.createDirectories(path))) {
-            Headers.require(files.findAny().isEmpty(), path + " is not empty");
-        }
+        Headers.require(StrictFiles.list(Files.createDirectories(path)).isEmpty(), path + " is not empty");
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwx------"));
         NodeFolder folder = new NodeFolder(path);
         folder.write("member.key", entryKey.secret() + "\n");

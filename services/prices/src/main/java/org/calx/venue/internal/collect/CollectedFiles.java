@@ -121,14 +121,7 @@ final class CollectedFiles {
     }
 
     private List<Path> files() throws IOException {
-        if (!Files.isDirectory(folder)) {
-            return List.of();
-        }
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.filter(file -> file.getFileName().toString().matches(prefix + "\\d{4}-\\d\\d\\.csv"))
-                    .sorted()
-                    .toList();
-        }
+        return Files.isDirectory(folder) ? StrictFiles.list(folder, prefix + "\\d{4}-\\d\\d\\.csv") : List.of();
     }
 
     private static List<String> read(Path file) throws IOException {
