@@ -1,5 +1,7 @@
 package org.calx.app.broker;
 
+import static org.calx.app.UserError.require;
+
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -119,12 +121,6 @@ final class InitBrokerCommand implements Runnable {
         write(file, all);
         summaries.forEach(System.out::println);
         System.out.println("wrote " + file + "; start it with: calx broker run " + folder);
-    }
-
-    private static void require(boolean condition, String otherwise) {
-        if (!condition) {
-            throw new UserError(ExitCode.USAGE, otherwise);
-        }
     }
 
     private Venue venue(int index) {

@@ -1,5 +1,7 @@
 package org.calx.app.compute;
 
+import static org.calx.app.UserError.require;
+
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -205,12 +207,6 @@ final class KeepCommand extends GridCall.Asking {
                 gpus % node == 0 && min % node == 0,
                 "--gpus and --min-gpus must be whole nodes of " + node + "; see --node-gpus");
         return new KeepRule(min, gpus, node, aheadHours);
-    }
-
-    private static void require(boolean condition, String message) {
-        if (!condition) {
-            throw new UserError(ExitCode.USAGE, message);
-        }
     }
 
     private long queuedGpus() {

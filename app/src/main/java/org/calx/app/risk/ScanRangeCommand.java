@@ -1,5 +1,7 @@
 package org.calx.app.risk;
 
+import static org.calx.app.UserError.require;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.Callable;
@@ -71,12 +73,6 @@ public final class ScanRangeCommand implements Callable<Integer> {
             return ScanRangeEstimate.of(shifts, confidence, days, decay);
         } catch (IllegalArgumentException e) {
             throw new UserError(ExitCode.USAGE, history + ": " + e.getMessage(), e);
-        }
-    }
-
-    private static void require(boolean held, String rule) {
-        if (!held) {
-            throw new UserError(ExitCode.USAGE, rule);
         }
     }
 }

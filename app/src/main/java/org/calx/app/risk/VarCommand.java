@@ -1,11 +1,12 @@
 package org.calx.app.risk;
 
+import static org.calx.app.UserError.require;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
-import org.calx.app.UserError;
 import org.calx.risk.backtest.Backtest;
 import org.calx.risk.tail.Exposure;
 import org.calx.risk.tail.FactorHistory;
@@ -107,12 +108,6 @@ public final class VarCommand implements Callable<Integer> {
         require(scenarios >= 1 && scenarios <= MAX_SCENARIOS, "--scenarios is from 1 to " + MAX_SCENARIOS);
         require(degrees == 0 || (degrees >= 3 && degrees <= 1000), "--degrees is 0, or from 3 to 1000");
         require(threads >= 1 && threads <= MAX_THREADS, "--threads is from 1 to " + MAX_THREADS);
-    }
-
-    private static void require(boolean held, String rule) {
-        if (!held) {
-            throw new UserError(ExitCode.USAGE, rule);
-        }
     }
 
     private Backtest backtest(List<Exposure> exposures, FactorHistory past, VarSettings settings) {

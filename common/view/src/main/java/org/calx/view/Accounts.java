@@ -9,9 +9,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.calx.annotation.Internal;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.margin.internal.Backings;
 import org.calx.margin.internal.Guarantee;
+import org.calx.model.AccountStatus;
 import org.calx.model.CollateralOrder.SetContractHedge;
 import org.calx.model.Currency;
 import org.calx.model.FundPart;
@@ -274,6 +276,20 @@ public final class Accounts {
         AccountView account = get(event.accountId());
         account.setRequirement(event.currency(), event.initialMarginMicros());
         changes.accounts.add(account);
+    }
+
+    /** Returns whether the account exists and is closed. */
+    @Internal
+    public boolean isClosed(int accountId) {
+        return find(accountId)
+                .filter(account -> account.status() == AccountStatus.CLOSED)
+                .isPresent();
+    }
+
+    /** Returns whether the account exists and is not closed. */
+    @Internal
+    public boolean isOpen(int accountId) {
+        return find(accountId).isPresent() && !isClosed(accountId);
     }
 
     /** The account with this id. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntSupplier;
+import org.calx.annotation.Internal;
 import org.calx.margin.CreditSpreads;
 import org.calx.model.CommoditySpreads;
 import org.calx.model.InstrumentKind;
@@ -214,6 +215,16 @@ public final class Listings {
 
     public PayoffCodes payoffCodes() {
         return payoffCodes;
+    }
+
+    /** Returns the latest business day of any market, in days since 1970-01-01; {@link Integer#MIN_VALUE} without a market. */
+    @Internal
+    public int latestBusinessDay() {
+        int latest = Integer.MIN_VALUE;
+        for (MarketView market : markets.values()) {
+            latest = Math.max(latest, market.businessDay());
+        }
+        return latest;
     }
 
     public Collection<MarketView> markets() {

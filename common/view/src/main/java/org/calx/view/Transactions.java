@@ -286,7 +286,8 @@ final class Transactions {
         }
         boolean isSettled = (kind == Kind.SETTLEMENT || kind == Kind.EXPIRY) && settlement != null;
         if (!isSettled) {
-            add(new Transaction(kind, account, null, entry.currency(), latestDay(), timestampNs, sequence));
+            add(new Transaction(
+                    kind, account, null, entry.currency(), listings.latestBusinessDay(), timestampNs, sequence));
             last.entryKind = entry.kind();
             if (kind == Kind.TRANSFER) {
                 last.otherAccountId =
@@ -317,13 +318,5 @@ final class Transactions {
     private void add(Transaction transaction) {
         last = transaction;
         changes.transactions.add(transaction);
-    }
-
-    private int latestDay() {
-        int latest = Integer.MIN_VALUE;
-        for (MarketView market : listings.markets()) {
-            latest = Math.max(latest, market.businessDay());
-        }
-        return latest;
     }
 }

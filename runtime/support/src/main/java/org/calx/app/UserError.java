@@ -1,5 +1,7 @@
 package org.calx.app;
 
+import org.calx.annotation.Internal;
+
 /** A failure that its message explains in full: one line, what is wrong and what would be right. */
 public final class UserError extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -18,6 +20,14 @@ public final class UserError extends RuntimeException {
     public UserError(int exitCode, String message, Throwable cause) {
         super(message, cause);
         this.exitCode = exitCode;
+    }
+
+    /** Rejects a user's input, with the exit code {@link ExitCode#USAGE}, unless the condition holds. */
+    @Internal
+    public static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new UserError(ExitCode.USAGE, message);
+        }
     }
 
     /** The code that the process ends with. */

@@ -2,7 +2,6 @@ package org.calx.identity;
 
 import java.util.Optional;
 import org.calx.identity.Letters.Language;
-import org.calx.model.AccountStatus;
 import org.calx.service.Secrets;
 import org.calx.service.account.Notice;
 import org.calx.service.account.Notices;
@@ -122,11 +121,6 @@ record UserNotices(Context context) {
     }
 
     private boolean isClosed(int accountId) {
-        return context.runtime
-                .venue()
-                .accounts()
-                .find(accountId)
-                .filter(account -> account.status() == AccountStatus.CLOSED)
-                .isPresent();
+        return context.runtime.venue().accounts().isClosed(accountId);
     }
 }

@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.model.Currency;
 import org.calx.model.JournalKind;
-import org.calx.view.MarketView;
 import org.calx.view.VenueMirror;
 import org.calx.view.internal.HeldCash;
 import org.calx.view.internal.HeldMoney.ServiceMove;
@@ -48,7 +47,7 @@ final class HeldMoves {
         boolean isHeld = entry.debitAccountId() == payerId;
         long micros = isHeld ? entry.amountMicros() : -entry.amountMicros();
         Holder holder = new Holder(payerId, entry.currency());
-        int latestDay = latestDay(venue);
+        int latestDay = venue.listings().latestBusinessDay();
         if (latestDay > day) {
             laterMicros.merge(holder, micros, Math::addExact);
         } else if (latestDay == day) {
@@ -65,14 +64,6 @@ final class HeldMoves {
                     .forEach(id ->
                             moves.computeIfAbsent(id, _ -> new ArrayList<>()).add(move));
         }
-    }
-
-    /** The business date for which money counts that belongs to no market. */
-    static int latestDay(VenueMirror venue) {
-        return venue.listings().markets().stream()
-                .mapToInt(MarketView::businessDay)
-                .max()
-                .orElse(Integer.MIN_VALUE);
     }
 
     /** The date's entries that an account has paid or received. */

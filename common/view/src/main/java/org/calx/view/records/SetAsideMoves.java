@@ -98,7 +98,7 @@ final class SetAsideMoves {
     }
 
     private void add(int accountId, Key key, Line line) {
-        int latestDay = venue.isReady() ? HeldMoves.latestDay(venue) : Integer.MIN_VALUE;
+        int latestDay = venue.isReady() ? venue.listings().latestBusinessDay() : Integer.MIN_VALUE;
         if (latestDay > day) {
             return;
         }

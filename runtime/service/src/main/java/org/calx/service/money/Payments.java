@@ -275,11 +275,7 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
     private boolean isClosed(int accountId) {
         return accountId > 0
                 && runtime.hasAccounts()
-                && runtime.venue()
-                        .accounts()
-                        .find(accountId)
-                        .filter(account -> account.status() == AccountStatus.CLOSED)
-                        .isPresent();
+                && runtime.venue().accounts().isClosed(accountId);
     }
 
     /** What is owed and has been rejected, also while it is being sent again. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.calx.api.client.ExchangeCommands;
-import org.calx.model.AccountStatus;
 import org.calx.model.ProtocolVersion;
 import org.calx.service.store.Transaction;
 import org.calx.view.VenueMirror;
@@ -29,10 +28,7 @@ public interface RecoveryHost {
 
     /** Returns whether the exchange has an account, and has not closed it. */
     default boolean isOpen(int accountId) {
-        return venue().accounts()
-                .find(accountId)
-                .filter(account -> account.status() != AccountStatus.CLOSED)
-                .isPresent();
+        return venue().accounts().isOpen(accountId);
     }
 
     /** Runs work in one transaction. */

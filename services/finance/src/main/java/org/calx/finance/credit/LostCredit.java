@@ -11,7 +11,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
-import org.calx.model.AccountStatus;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.ApiJson;
 import org.calx.service.recovery.DealHooks;
@@ -184,11 +183,7 @@ record LostCredit(Books books) {
                 new Titles(books).end(title);
                 return "it is retired";
             }
-            if (books.venue
-                    .accounts()
-                    .find(ownerId)
-                    .filter(account -> account.status() != AccountStatus.CLOSED)
-                    .isEmpty()) {
+            if (!books.venue.accounts().isOpen(ownerId)) {
                 throw ApiException.invalid("account_id", "is no open account");
             }
             new Liens(books).releaseBond(title);

@@ -22,7 +22,6 @@ import org.calx.finance.delivery.Receivable;
 import org.calx.finance.links.ledger.Verdicts;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
-import org.calx.model.AccountStatus;
 import org.calx.model.ClearingOrder.CertifyCapacity;
 import org.calx.service.facts.ComputeFacts.TitleStatement;
 import org.calx.service.method.ApiException;
@@ -132,11 +131,7 @@ public record Titles(Books books) {
         if (isRepeat.test(title)) {
             return title;
         }
-        if (books.venue
-                .accounts()
-                .find(request.toAccount())
-                .filter(account -> account.status() != AccountStatus.CLOSED)
-                .isEmpty()) {
+        if (!books.venue.accounts().isOpen(request.toAccount())) {
             throw ApiException.invalid("to_account", "is no open account");
         }
         Standing.requireMayGive(books, accountId);

@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
-import org.calx.model.AccountStatus;
 
 /**
  * Remembers who bore what a fund has paid for another account's default, and owes them what comes back. Each share is noted in the log,
@@ -47,9 +46,7 @@ record Haircuts(Books books, Fund fund) {
         fund.addHaircut(defaulterId, account, micros);
         // The defaulter repays with its own share again, so its last micro would circle for ever.
         long minMicros = account == defaulterId ? Money.CENT_MICROS : 1;
-        if (-micros >= minMicros
-                && books.venue.accounts().find(account).stream()
-                        .noneMatch(view -> view.status() == AccountStatus.CLOSED)) {
+        if (-micros >= minMicros && !books.venue.accounts().isClosed(account)) {
             fund.owe(account, -micros);
         }
     }

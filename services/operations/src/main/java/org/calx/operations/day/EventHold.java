@@ -56,7 +56,7 @@ public final class EventHold implements EventReader {
         if (event instanceof ExchangeEvent.ImageBegin) {
             imageAfter = sequence - 1;
         } else if (event instanceof ExchangeEvent.ImageEnd) {
-            images.put(latestDay(), imageAfter);
+            images.put(venue.listings().latestBusinessDay(), imageAfter);
         }
     }
 
@@ -70,8 +70,8 @@ public final class EventHold implements EventReader {
             return 0;
         }
         int work = 0;
-        if (latestDay() != requestedDay) {
-            requestedDay = latestDay();
+        if (venue.listings().latestBusinessDay() != requestedDay) {
+            requestedDay = venue.listings().latestBusinessDay();
             client.requestImage();
             work++;
         }
@@ -96,13 +96,5 @@ public final class EventHold implements EventReader {
         }
         images.headMap(before.getKey()).clear();
         return before.getValue();
-    }
-
-    private int latestDay() {
-        int latest = Integer.MIN_VALUE;
-        for (MarketView market : venue.listings().markets()) {
-            latest = Math.max(latest, market.businessDay());
-        }
-        return latest;
     }
 }

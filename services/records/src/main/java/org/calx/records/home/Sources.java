@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.calx.api.event.ExchangeEvent;
-import org.calx.model.AccountStatus;
 import org.calx.model.ApiKey;
 import org.calx.model.FundPart;
 import org.calx.model.JournalKind;
@@ -206,11 +205,6 @@ final class Sources {
     }
 
     private boolean isClosed(int accountId) {
-        return context.runtime()
-                .venue()
-                .accounts()
-                .find(accountId)
-                .filter(account -> account.status() == AccountStatus.CLOSED)
-                .isPresent();
+        return context.runtime().venue().accounts().isClosed(accountId);
     }
 }

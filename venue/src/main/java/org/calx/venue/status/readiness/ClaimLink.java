@@ -12,6 +12,7 @@ import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueSender;
 import org.calx.venue.folder.LiveMark;
+import org.calx.venue.settings.Upkeep;
 
 /** The one-time link of a new venue. Its file exists from the first start until the identity service has a user who is an operator. */
 public record ClaimLink(VenueFolder folder, Consumer<String> notices) {
@@ -38,7 +39,7 @@ public record ClaimLink(VenueFolder folder, Consumer<String> notices) {
      * @return empty if the venue cannot be claimed
      */
     public Optional<String> renew(String pageUrl) {
-        if (!Files.exists(file()) || !Readiness.isEnabled(Readiness.config(folder), "identity")) {
+        if (!Files.exists(file()) || !Readiness.isEnabled(Upkeep.ofOwnSite(folder), "identity")) {
             return Optional.empty();
         }
         String link = ClaimFile.newLink(pageUrl);

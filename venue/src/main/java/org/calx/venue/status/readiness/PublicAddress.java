@@ -21,6 +21,7 @@ import org.calx.venue.ProcessFiles;
 import org.calx.venue.VenueDefinition;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.folder.LiveMark;
+import org.calx.venue.settings.Upkeep;
 
 /** Proves that a {@code page-url} reaches this very venue: it sends a challenge there, which only the venue's master key answers. */
 public record PublicAddress(VenueFolder folder) {
@@ -35,7 +36,7 @@ public record PublicAddress(VenueFolder folder) {
     public Optional<String> inForce() {
         return USERS.stream().map(folder::runConfig).anyMatch(Files::exists)
                 ? allInForce().findFirst()
-                : Optional.of(Readiness.config(folder).text(KEY, "")).filter(url -> !url.isEmpty());
+                : Optional.of(Upkeep.ofOwnSite(folder).text(KEY, "")).filter(url -> !url.isEmpty());
     }
 
     private Stream<String> allInForce() {
@@ -104,7 +105,7 @@ public record PublicAddress(VenueFolder folder) {
 
     /** The gateway's own certificate may be from a private authority, which Java does not know. */
     private Http.Reply ask(URI uri) throws IOException, InterruptedException {
-        ConfigFile file = Readiness.config(folder);
+        ConfigFile file = Upkeep.ofOwnSite(folder);
         try (Http http = ProxySetting.read(file).client(TIMEOUT, MAX_REPLY_BYTES)) {
             return http.send(HttpRequest.newBuilder(uri));
         } catch (SSLException e) {

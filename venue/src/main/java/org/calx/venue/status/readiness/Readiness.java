@@ -1,14 +1,13 @@
 package org.calx.venue.status.readiness;
 
-import com.typesafe.config.ConfigUtil;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.app.config.ConfigFile;
-import org.calx.venue.Sites;
 import org.calx.venue.VenueFolder;
+import org.calx.venue.settings.Upkeep;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -21,7 +20,7 @@ public record Readiness(List<Check> checks) {
      * @throws org.calx.app.UserError if {@code venue.conf} cannot be parsed
      */
     public static Readiness of(VenueFolder folder, Optional<ExchangeFacts> exchange) {
-        ConfigFile file = config(folder);
+        ConfigFile file = Upkeep.ofOwnSite(folder);
         return new Readiness(Stream.of(
                         new Steps(folder, file, exchange).all(),
                         new EuVat(folder, file, exchange.isPresent()).all(),
@@ -30,18 +29,9 @@ public record Readiness(List<Check> checks) {
                 .toList());
     }
 
-    /** {@code venue.conf} with the keys of the folder's own site. */
-    static ConfigFile config(VenueFolder folder) {
-        ConfigFile file = ConfigFile.readWithAnyKeys(folder.config());
-        return Sites.read(folder)
-                .map(sites ->
-                        file.overlaid(ConfigUtil.joinPath("sites", sites.self().name())))
-                .orElse(file);
-    }
-
     /** Returns the ids of the accounts that {@code venue.conf} gives to the house. */
     public static Set<Integer> houseAccounts(VenueFolder folder) {
-        return new Steps(folder, config(folder), Optional.empty()).houseAccounts();
+        return new Steps(folder, Upkeep.ofOwnSite(folder), Optional.empty()).houseAccounts();
     }
 
     static boolean isEnabled(ConfigFile file, String service) {

@@ -10,6 +10,7 @@ import org.calx.service.mail.Mail;
 import org.calx.service.mail.Mailer;
 import org.calx.venue.VenueFolder;
 import org.calx.venue.folder.LiveMark;
+import org.calx.venue.settings.Upkeep;
 
 /** Proves the mail settings of {@code venue.conf} by sending a mail. The proof ends when they change. */
 public final class TestMail {
@@ -25,7 +26,7 @@ public final class TestMail {
             throw new UserError(ExitCode.USAGE, "--to must be one bare address, such as ada@example.com");
         }
         LiveMark.refuseCopy(folder, "send mail");
-        ConfigFile file = Readiness.config(folder);
+        ConfigFile file = Upkeep.ofOwnSite(folder);
         String section = section(file)
                 .orElseThrow(() -> new UserError(
                         ExitCode.USAGE, folder.config() + " has no section mail; add one with server and from"));

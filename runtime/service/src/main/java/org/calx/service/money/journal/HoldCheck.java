@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.api.event.ExchangeEvent.HoldChanged;
-import org.calx.model.AccountStatus;
 import org.calx.model.Currency;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.recovery.ClosedAccounts;
@@ -90,11 +89,7 @@ record HoldCheck(Transaction sql, ServiceRuntime runtime, int accountId) {
     /** A store that has gone back has a closed account's deals again. Their payments are written off, through items of their own. */
     private boolean isWrittenOff() {
         return new ClosedAccounts(sql).hasHadClosedPayer()
-                && runtime.venue()
-                        .accounts()
-                        .find(accountId)
-                        .filter(account -> account.status() == AccountStatus.CLOSED)
-                        .isPresent();
+                && runtime.venue().accounts().isClosed(accountId);
     }
 
     private List<Map.Entry<Currency, Long>> sums(String query) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.calx.app.UserError;
 
 /**
  * What one party gives in a swap.
@@ -29,13 +30,13 @@ public record Asset(Kind kind, long chainId, String contract, BigDecimal number)
     /** Reads an asset as the command line and an offer's file spell it. */
     @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
     public static Asset parse(String text) {
-        Checks.input(
+        UserError.require(
                 FORM.matcher(text).matches(),
                 "an asset must be cash:AMOUNT, token:CHAIN_ID:CONTRACT:AMOUNT or lease:CHAIN_ID:CONTRACT:ID");
         String[] parts = text.split(":");
         Kind kind = Kind.valueOf(parts[0].toUpperCase(Locale.ROOT));
         BigDecimal number = new BigDecimal(parts[parts.length - 1]).stripTrailingZeros();
-        Checks.input(number.signum() > 0, text + " must end in a number above 0");
+        UserError.require(number.signum() > 0, text + " must end in a number above 0");
         return kind == Kind.CASH
                 ? new Asset(kind, 0, "", number)
                 : new Asset(kind, Long.parseLong(parts[1]), Checks.address(parts[2], parts[2]), number);

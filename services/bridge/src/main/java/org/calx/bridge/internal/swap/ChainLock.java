@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.calx.app.UserError;
 import org.calx.bridge.chain.Abi;
 import org.calx.bridge.chain.ChainException;
 import org.calx.bridge.chain.Node;
@@ -39,7 +40,7 @@ abstract class ChainLock implements Lock {
         long chainId = leg.asset().chainId();
         token = leg.asset().contract();
         node = trader.nodes().get(chainId);
-        Checks.input(node != null, "name a node with --rpc " + chainId + "=URL");
+        UserError.require(node != null, "name a node with --rpc " + chainId + "=URL");
         submitter = new Submitter(chainId, "chain " + chainId + "'s wallet", trader.wallet(), trader.maxGasPriceWei());
         String locks = LockContract.of(leg.asset()).address();
         Checks.require(

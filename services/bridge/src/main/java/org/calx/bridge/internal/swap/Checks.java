@@ -8,12 +8,6 @@ import org.calx.bridge.chain.Abi;
 final class Checks {
     private Checks() {}
 
-    static void input(boolean condition, String problem) {
-        if (!condition) {
-            throw new UserError(ExitCode.USAGE, problem);
-        }
-    }
-
     static void require(boolean condition, String problem) {
         if (!condition) {
             throw new UserError(ExitCode.FAILED, problem);

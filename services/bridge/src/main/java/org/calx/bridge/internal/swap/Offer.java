@@ -35,11 +35,11 @@ public record Offer(String hashlock, Leg maker, Leg taker) {
     public record Leg(Asset asset, String locks, String sender, String recipient, long deadlineS) {
         /** Validates the terms, and puts addresses into lower case. */
         public Leg {
-            Checks.input(
+            UserError.require(
                     asset != null && deadlineS > 0 && deadlineS < Instant.MAX.getEpochSecond(),
                     "a lock needs an asset and a deadline");
             if (asset.kind() == Asset.Kind.CASH) {
-                Checks.input(
+                UserError.require(
                         (sender + " " + recipient).matches("[1-9]\\d{0,8} [1-9]\\d{0,8}"),
                         "cash needs the account numbers of both parties (--taker-account)");
                 locks = "";
@@ -48,7 +48,7 @@ public record Offer(String hashlock, Leg maker, Leg taker) {
                 sender = Checks.address("each party", sender);
                 recipient = Checks.address("each party", recipient);
             }
-            Checks.input(!sender.equals(recipient), "the two parties must differ");
+            UserError.require(!sender.equals(recipient), "the two parties must differ");
         }
 
         Leg until(long otherDeadlineS) {
@@ -58,10 +58,10 @@ public record Offer(String hashlock, Leg maker, Leg taker) {
 
     /** Validates the terms. */
     public Offer {
-        Checks.input(
+        UserError.require(
                 maker != null && taker != null && String.valueOf(hashlock).matches("0x[0-9a-f]{64}"),
                 "an offer needs a hashlock and two locks");
-        Checks.input(
+        UserError.require(
                 maker.asset.kind() != Asset.Kind.CASH || taker.asset.kind() != Asset.Kind.CASH,
                 "only one of the assets can be cash");
     }
@@ -70,7 +70,7 @@ public record Offer(String hashlock, Leg maker, Leg taker) {
     public static Offer read(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
             Offer offer = ApiJson.MAPPER.readValue(in.readNBytes(MAX_FILE_BYTES), Offer.class);
-            Checks.input(offer != null, file + " is not a swap's offer");
+            UserError.require(offer != null, file + " is not a swap's offer");
             return offer;
         } catch (IOException e) {
             throw new UserError(ExitCode.NOT_FOUND, "the offer " + file + " cannot be read", e);

@@ -2,6 +2,7 @@ package org.calx.bridge.internal.swap;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import org.calx.app.UserError;
 import org.calx.bridge.chain.Abi;
 
 /** An ERC-20 token in {@code HashedTimeLock.sol}. */
@@ -16,7 +17,7 @@ final class TokenLock extends ChainLock {
     private BigInteger units() {
         int decimals = view(token, LATEST, "decimals()").intValue();
         BigDecimal amount = leg.asset().number();
-        Checks.input(
+        UserError.require(
                 decimals >= amount.scale() && decimals <= MAX_DECIMALS,
                 leg.asset() + " does not fit the token's " + decimals + " decimals");
         return amount.movePointRight(decimals).toBigIntegerExact();

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.calx.app.UserError;
 import org.calx.bridge.chain.Node;
 import org.calx.bridge.chain.Wallet;
 import org.calx.grid.client.Rpc;
@@ -47,7 +48,7 @@ public record Trader(
             SwapFiles.createIfAbsent(file, swap.offer().json());
         }
         Offer offer = Offer.read(file);
-        Checks.input(
+        UserError.require(
                 offer.hasTerms(give, get),
                 file + " holds other terms; repeat its key and options to resume it, or name a new file");
         return resume(new Swap(this, offer, Role.MAKER));
