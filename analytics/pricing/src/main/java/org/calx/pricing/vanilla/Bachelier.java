@@ -22,7 +22,7 @@ public final class Bachelier {
             OptionType type, double forward, double strike, double expiryYears, double volatility, double rate) {
         double discount = Math.exp(-rate * expiryYears);
         double deviation = volatility * Math.sqrt(expiryYears);
-        check(forward, strike, expiryYears, volatility, rate, deviation, discount);
+        Domain.require(VanillaModel.BACHELIER, forward, strike, expiryYears, volatility, rate, deviation, discount);
         return discount * new NormalTerms().undiscounted(forward, strike, deviation, type.sign());
     }
 
@@ -33,22 +33,9 @@ public final class Bachelier {
         ValueColumns values = new ValueColumns(1);
         options.set(0, type, forward, strike, expiryYears, volatility, rate);
         double deviation = volatility * options.rootExpiry(0);
-        check(forward, strike, expiryYears, volatility, rate, deviation, options.discount(0));
+        Domain.require(
+                VanillaModel.BACHELIER, forward, strike, expiryYears, volatility, rate, deviation, options.discount(0));
         new NormalTerms().value(options, values, 0, true);
         return values.at(0);
-    }
-
-    private static void check(
-            double forward,
-            double strike,
-            double expiryYears,
-            double volatility,
-            double rate,
-            double deviation,
-            double discount) {
-        if (!Domain.holds(VanillaModel.BACHELIER, forward, strike, deviation, discount)) {
-            throw new IllegalArgumentException("outside the domain: forward " + forward + ", strike " + strike
-                    + ", expiryYears " + expiryYears + ", volatility " + volatility + ", rate " + rate);
-        }
     }
 }

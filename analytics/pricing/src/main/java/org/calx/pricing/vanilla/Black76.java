@@ -22,7 +22,7 @@ public final class Black76 {
             OptionType type, double forward, double strike, double expiryYears, double volatility, double rate) {
         double discount = Math.exp(-rate * expiryYears);
         double deviation = volatility * Math.sqrt(expiryYears);
-        check(forward, strike, expiryYears, volatility, rate, deviation, discount);
+        Domain.require(VanillaModel.BLACK76, forward, strike, expiryYears, volatility, rate, deviation, discount);
         return discount * new BlackTerms().undiscounted(forward, strike, deviation, type.sign());
     }
 
@@ -33,7 +33,8 @@ public final class Black76 {
         ValueColumns values = new ValueColumns(1);
         options.set(0, type, forward, strike, expiryYears, volatility, rate);
         double deviation = volatility * options.rootExpiry(0);
-        check(forward, strike, expiryYears, volatility, rate, deviation, options.discount(0));
+        Domain.require(
+                VanillaModel.BLACK76, forward, strike, expiryYears, volatility, rate, deviation, options.discount(0));
         new BlackTerms().value(options, values, 0, true);
         return values.at(0);
     }
@@ -45,19 +46,5 @@ public final class Black76 {
      */
     public static double undiscounted(OptionType type, double forward, double strike, double deviation) {
         return new BlackTerms().undiscounted(forward, strike, deviation, type.sign());
-    }
-
-    private static void check(
-            double forward,
-            double strike,
-            double expiryYears,
-            double volatility,
-            double rate,
-            double deviation,
-            double discount) {
-        if (!Domain.holds(VanillaModel.BLACK76, forward, strike, deviation, discount)) {
-            throw new IllegalArgumentException("outside the domain: forward " + forward + ", strike " + strike
-                    + ", expiryYears " + expiryYears + ", volatility " + volatility + ", rate " + rate);
-        }
     }
 }

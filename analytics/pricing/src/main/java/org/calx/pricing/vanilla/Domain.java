@@ -47,4 +47,20 @@ public final class Domain {
                 && discount >= 1 / GREATEST_DISCOUNT
                 && discount <= GREATEST_DISCOUNT;
     }
+
+    /** Throws an {@link IllegalArgumentException} that names the inputs, unless they are in the domain. */
+    static void require(
+            VanillaModel model,
+            double forward,
+            double strike,
+            double expiryYears,
+            double volatility,
+            double rate,
+            double deviation,
+            double discount) {
+        if (!holds(model, forward, strike, deviation, discount)) {
+            throw new IllegalArgumentException("outside the domain: forward " + forward + ", strike " + strike
+                    + ", expiryYears " + expiryYears + ", volatility " + volatility + ", rate " + rate);
+        }
+    }
 }

@@ -138,11 +138,7 @@ public final class Bfgs {
     }
 
     private static double dot(double[] a, double[] b) {
-        double sum = 0;
-        for (int i = 0; i < a.length; i++) {
-            sum += a[i] * b[i];
-        }
-        return sum;
+        return Matrix.dot(a, b, a.length);
     }
 
     private static double norm(double[] a) {

@@ -78,7 +78,7 @@ public final class Matrix {
         return root;
     }
 
-    private static double dot(double[] a, double[] b, int terms) {
+    static double dot(double[] a, double[] b, int terms) {
         double sum = 0;
         for (int i = 0; i < terms; i++) {
             sum += a[i] * b[i];

@@ -5,7 +5,6 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +143,8 @@ final class OptionSteps {
         int earlyMonths = venue.venue().protocolVersion() < ProtocolVersion.MEMBERS_AND_DELIVERY.number()
                 ? 0
                 : early.strikes().months();
-        List<InstrumentView> months = averages.months() + earlyMonths == 0 ? List.of() : months(product);
+        List<InstrumentView> months =
+                averages.months() + earlyMonths == 0 ? List.of() : SpreadSteps.tradedMonths(venue, product);
         List<Series> series = new ArrayList<>();
         for (int i = 0; i < months.size(); i++) {
             InstrumentView month = months.get(i);
@@ -160,15 +160,6 @@ final class OptionSteps {
             }
         }
         return series;
-    }
-
-    private List<InstrumentView> months(ProductView product) {
-        return venue.listings().live().stream()
-                .filter(instrument -> instrument.product == product
-                        && instrument.isWholeMonth()
-                        && instrument.spec.lastTradingDay() >= product.market.businessDay())
-                .sorted(Comparator.comparing(instrument -> instrument.spec.firstFixingDay()))
-                .toList();
     }
 
     private List<InstrumentView> listed(Series series) {

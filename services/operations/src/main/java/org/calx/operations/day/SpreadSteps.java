@@ -45,7 +45,7 @@ final class SpreadSteps {
 
     private void append(
             List<DayStep> steps, ProductView product, SpreadMonths wanted, FreeInstrumentIds ids, Instant due) {
-        List<InstrumentView> months = months(product);
+        List<InstrumentView> months = tradedMonths(venue, product);
         for (int i = 0; i < Math.min(wanted.months(), months.size()); i++) {
             InstrumentView month = months.get(i);
             if (i + 1 < months.size()) {
@@ -53,7 +53,7 @@ final class SpreadSteps {
             }
             for (ProductView other : venue.listings().products()) {
                 if (other.market == product.market && wanted.against().contains(other.spec.code())) {
-                    months(other).stream()
+                    tradedMonths(venue, other).stream()
                             .filter(same -> same.spec.firstFixingDay() == month.spec.firstFixingDay())
                             .forEach(same -> append(steps, month, same, ids, due));
                 }
@@ -62,7 +62,7 @@ final class SpreadSteps {
     }
 
     /** A product's months that still trade, the front month first. */
-    private List<InstrumentView> months(ProductView product) {
+    static List<InstrumentView> tradedMonths(VenueMirror venue, ProductView product) {
         return venue.listings().live().stream()
                 .filter(instrument -> instrument.product == product
                         && instrument.isWholeMonth()
