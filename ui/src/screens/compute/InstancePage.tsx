@@ -1,6 +1,5 @@
-import { Body, Code, Columns, Loaded, Page, Panel, usePolled } from '../../kit';
-import { GetCalx } from '../shared/GetCalx';
-import css from './compute.module.css';
+import { Body, Columns, Loaded, Page, Panel, usePolled } from '../../kit';
+import { ConnectPanel } from './ConnectPanel';
 import { InstanceCard, useEndpoints } from './InstanceCard';
 import { InstanceDisk } from './InstanceDisk';
 import { JobOutput } from './Jobs';
@@ -47,7 +46,7 @@ export function InstancePage({ name, currency }: { name: string; currency: strin
 }
 
 function Connect({ instance }: { instance: Instance }) {
-  const { i, l } = useGrid();
+  const { i } = useGrid();
   const endpoints = useEndpoints(instance);
   const ways: [string, string][] = [
     [i.shell, `calx instance ssh ${instance.name}`],
@@ -56,17 +55,5 @@ function Connect({ instance }: { instance: Instance }) {
     ...endpoints.map(({ port, url }): [string, string] => [i.url(port), url]),
     ...endpoints.slice(0, 1).map(({ token }): [string, string] => [i.token, token]),
   ];
-  return (
-    <Panel title={l.connect} actions={<a href="/docs/guides/buy.html">{l.setUp}</a>}>
-      <Body>
-        <GetCalx isOpen />
-        {ways.map(([text, command]) => (
-          <div key={text} className={css.way}>
-            <span className="muted">{text}</span>
-            <Code>{command}</Code>
-          </div>
-        ))}
-      </Body>
-    </Panel>
-  );
+  return <ConnectPanel ways={ways} />;
 }

@@ -2,7 +2,6 @@ import {
   Ask,
   Badge,
   Body,
-  Code,
   Columns,
   Facts,
   Loaded,
@@ -17,8 +16,8 @@ import {
   usePolled,
 } from '../../kit';
 import { EntriesButton } from '../journal/EntriesButton';
-import { GetCalx } from '../shared/GetCalx';
 import css from './compute.module.css';
+import { ConnectPanel } from './ConnectPanel';
 import { inRegion } from './inRegion';
 import { Jobs } from './Jobs';
 import { StateBadge } from './LeaseTable';
@@ -188,19 +187,7 @@ function Connect({ leaseId }: { leaseId: number }) {
     [l.port, `calx lease forward ${leaseId} 8888`],
     [l.jobFile, `calx job run job.yaml --lease ${leaseId}`],
   ] as const;
-  return (
-    <Panel title={l.connect} actions={<a href="/docs/guides/buy.html">{l.setUp}</a>}>
-      <Body>
-        <GetCalx isOpen />
-        {ways.map(([text, command]) => (
-          <div key={text} className={css.way}>
-            <span className="muted">{text}</span>
-            <Code>{command}</Code>
-          </div>
-        ))}
-      </Body>
-    </Panel>
-  );
+  return <ConnectPanel ways={ways} />;
 }
 
 function History({ lease }: { lease: Lease }) {
