@@ -323,11 +323,6 @@ public final class DeribitVenue implements Port {
     }
 
     @Override
-    public long bestTicks(int futureId, Side side) {
-        return market.byId(futureId).bestTicks(side);
-    }
-
-    @Override
     public ListedInstrument instrument(int instrumentId) {
         return market.byId(instrumentId);
     }

@@ -153,11 +153,6 @@ public final class FixVenue implements Port {
     }
 
     @Override
-    public long bestTicks(int futureId, Side side) {
-        return market.byId(futureId).bestTicks(side);
-    }
-
-    @Override
     public ListedInstrument instrument(int instrumentId) {
         return market.byId(instrumentId);
     }

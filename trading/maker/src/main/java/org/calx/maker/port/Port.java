@@ -27,6 +27,11 @@ public interface Port extends Venue, SingleOrders {
         SingleOrders.super.quote(changes);
     }
 
+    @Override
+    default long bestTicks(int futureId, Side side) {
+        return instrument(futureId).bestTicks(side);
+    }
+
     /** Each order waits for its answer. */
     @Override
     default boolean isFast() {

@@ -215,11 +215,6 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
     }
 
     @Override
-    public long bestTicks(int futureId, Side side) {
-        return listings.byId(futureId).bestTicks(side);
-    }
-
-    @Override
     public ListedInstrument instrument(int instrumentId) {
         return listings.byId(instrumentId);
     }
