@@ -178,10 +178,12 @@ final class BucketStorage implements PieceStorage {
             synchronized (deletion) {
                 doomed.remove(key);
             }
-            call(() -> {
+            Callable<Path> put = () -> {
                 session().put(key, draft);
-                return null;
-            });
+                return draft;
+            };
+            // The service's thread writes receipts.
+            Path _ = piece.isReceipt() ? await(inBackground(put)) : call(put);
             // A parallel upload of the same piece may have ended, and been deleted, meanwhile.
         } while (doomed.contains(key));
         Map<Space, Map<String, Stored>> spaces = await(listing());

@@ -41,6 +41,7 @@ import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
 import org.calx.grid.recovery.lost.UnclaimedFiles;
 import org.calx.grid.state.Digests;
+import org.calx.grid.state.VolumeHistory;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.DataHandler;
 import org.calx.service.shares.FairShares;
@@ -304,22 +305,18 @@ public final class FileStore implements DataHandler {
 
     /** Deletes a space's pieces, except those of an archive, which may be null. Deletes nothing unless that archive is whole. */
     void retainArchive(int accountId, String spaceName, String archive) {
-        retainArchives(accountId, spaceName, Stream.ofNullable(archive).toList());
-    }
-
-    /** Deletes a space's pieces, except those of some archives. Deletes nothing unless all of these are whole. */
-    void retainArchives(int accountId, String spaceName, List<String> kept) {
         if (!storage.hasLostSaves()) {
+            List<String> kept = Stream.ofNullable(archive).toList();
             tidy(() -> archives.namesIfWhole(new Space(accountId, spaceName), kept)
                     .ifPresent(names -> retain(accountId, spaceName, names)));
         }
     }
 
-    /** The same while others may be uploading. Outside the dropped archives, it deletes only long abandoned pieces. */
-    void dropArchives(int accountId, String spaceName, List<String> dropped, List<String> kept) {
-        Space space = new Space(accountId, spaceName);
+    /** Stores a volume's committed history if need be, and deletes its {@linkplain KeptArchives#leftovers leftovers}. */
+    void tidyVolume(Space space, VolumeHistory history, List<String> dropped, boolean keepsUploads) {
         if (!storage.hasLostSaves()) {
-            tidy(() -> archives.leftovers(space, dropped, kept).ifPresent(old -> delete(space, old, Long.MAX_VALUE)));
+            tidy(() -> archives.leftovers(space, history, dropped, keepsUploads)
+                    .ifPresent(old -> delete(space, old, Long.MAX_VALUE)));
         }
     }
 

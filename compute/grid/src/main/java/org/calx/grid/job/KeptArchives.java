@@ -1,9 +1,15 @@
 package org.calx.grid.job;
 
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,10 +18,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.calx.api.internal.env.Environment;
+import org.calx.grid.api.internal.Versioning.VolumeVersion;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.job.PieceStorage.Stored;
 import org.calx.grid.protocol.Pieces;
 import org.calx.grid.protocol.Pieces.Piece;
+import org.calx.grid.state.VolumeHistory;
+import org.calx.service.method.ApiError;
+import org.calx.service.method.ApiJson;
 
 /**
  * Checks archives, and remembers the kept ones that are damaged. An archive is whole if its index has the right SHA-256 and every piece
@@ -25,6 +35,10 @@ final class KeptArchives {
     /** How long the pieces of an unfinished upload to a volume stay. */
     static final Duration UPLOAD_KEPT = Duration.ofDays(2);
 
+    /** No SHA-256 begins like this, so nobody can upload a {@linkplain #receipt receipt}. */
+    static final String RECEIPT_PREFIX = "0".repeat(24);
+
+    private static final int HEAD_CHARS = receiptHead(0).length();
     private static final int MAX_NAMED_SPACES = 10;
 
     /** The index of an archive of about 100 GiB. Full pieces are not read in the search for one. */
@@ -88,11 +102,9 @@ final class KeptArchives {
      */
     Optional<Reading> newest(Space space, String known) {
         return storage.list(space).stream()
-                // Of two with the same time, the known one comes first, and then a merge, whose index is longer than a
-                // writer's own.
+                // Of two with the same time, the known one comes first.
                 .sorted(Comparator.comparingLong(Stored::usedMs)
                         .thenComparing(piece -> piece.name().equals(known))
-                        .thenComparingLong(Stored::bytes)
                         .reversed())
                 .takeWhile(piece -> !piece.name().equals(known))
                 .filter(piece -> piece.bytes() <= MAX_INDEX_BYTES)
@@ -129,15 +141,79 @@ final class KeptArchives {
         return Optional.of(names);
     }
 
-    /** Selects the pieces of dropped archives and of abandoned uploads that no kept archive has; empty if one of those is damaged. */
-    Optional<Predicate<Stored>> leftovers(Space space, List<String> dropped, List<String> kept) {
-        long abandonedMs = Environment.now().minus(UPLOAD_KEPT).toEpochMilli();
-        Set<String> old = new HashSet<>();
-        dropped.forEach(archive -> old.addAll(read(space, archive).names()));
-        old.removeAll(skipped.getOrDefault(space, Set.of()));
-        return namesIfWhole(space, kept)
-                .map(names -> piece ->
-                        !names.contains(piece.name()) && (old.contains(piece.name()) || piece.usedMs() < abandonedMs));
+    /**
+     * Selects what a volume's history does not need; empty if one of its archives is damaged. It first renews the {@link #receipt}.
+     *
+     * @param keepsUploads whether only the pieces of dropped archives and of abandoned uploads go
+     */
+    Optional<Predicate<Stored>> leftovers(
+            Space space, VolumeHistory history, List<String> dropped, boolean keepsUploads) {
+        String last = newestReceipt(space).map(Stored::name).orElse("");
+        if (last.compareTo(receiptHead(history.lastNumber + 1)) > 0
+                && receipt(space).isPresent()) {
+            // The store has lost saves, and has yet to notice.
+            return Optional.empty();
+        }
+        String receipt = history.hasWriters() || !last.isEmpty() ? putReceipt(space, history) : "";
+        long abandonedMs = keepsUploads ? Environment.now().minus(UPLOAD_KEPT).toEpochMilli() : Long.MAX_VALUE;
+        Set<String> old = new HashSet<>(Set.of(last));
+        if (keepsUploads) {
+            dropped.forEach(archive -> old.addAll(read(space, archive).names()));
+            old.removeAll(skipped.getOrDefault(space, Set.of()));
+        } else {
+            forget(space);
+        }
+        Predicate<Stored> isOld = piece -> old.contains(piece.name()) || piece.usedMs() < abandonedMs;
+        return namesIfWhole(space, history.keptArchives)
+                .map(names -> isOld.and(piece -> !names.contains(piece.name()) && !receipt.equals(piece.name())));
+    }
+
+    /**
+     * Returns the copy of a volume's last committed history, if its latest version is whole. A volume has one once its writers have
+     * overlapped, since its newest archive may then be an upload that lacks the others' files.
+     */
+    Optional<VolumeHistory> receipt(Space space) {
+        Optional<String> name = newestReceipt(space).map(Stored::name);
+        return name.flatMap(found -> storage.readList(space, found))
+                .filter(json -> Piece.of(json).sha256().endsWith(name.get().substring(HEAD_CHARS)))
+                .map(json -> ApiJson.MAPPER.readValue(json, VolumeHistory.class))
+                .filter(history -> hasLatest(space, history));
+    }
+
+    boolean hasLatest(Space space, VolumeHistory history) {
+        Optional<String> latest = history.latest().map(VolumeVersion::archive);
+        return latest.isPresent() && read(space, latest.get()).isWhole();
+    }
+
+    /** A restore can bring back an old one. A bucket's times are whole seconds, so the name has the version's number. */
+    private Optional<Stored> newestReceipt(Space space) {
+        return storage.list(space).stream()
+                .filter(Stored::isReceipt)
+                .max(Comparator.comparingLong(Stored::usedMs).thenComparing(Stored::name));
+    }
+
+    private String putReceipt(Space space, VolumeHistory history) {
+        byte[] json = ApiJson.MAPPER.writeValueAsBytes(history);
+        String name = receiptHead(history.lastNumber) + Piece.of(json).sha256().substring(HEAD_CHARS);
+        if (storage.bytes(space, name) < 0) {
+            try {
+                Path draft = storage.draft(space);
+                try (FileChannel file = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                    Files.write(draft, json);
+                    Environment.force(file, true);
+                    storage.add(space, name, draft);
+                } finally {
+                    Files.deleteIfExists(draft);
+                }
+            } catch (IOException e) {
+                throw ApiError.SERVICE_UNAVAILABLE.because("cannot note the versions of " + space + ": " + e);
+            }
+        }
+        return name;
+    }
+
+    private static String receiptHead(long number) {
+        return RECEIPT_PREFIX + HexFormat.of().toHexDigits((int) number);
     }
 
     /** Checks an older version, except for the pieces that newer ones have been found to have. */

@@ -1,7 +1,8 @@
 package org.calx.grid.job;
 
+import java.util.Map;
 import java.util.Optional;
-import org.calx.grid.api.internal.Versioning;
+import org.calx.grid.api.internal.Versioning.VolumeVersion;
 import org.calx.grid.job.PieceStorage.Space;
 import org.calx.grid.job.storage.DiskCopies;
 import org.calx.grid.state.DiskState;
@@ -53,35 +54,44 @@ record LostSaves(
     }
 
     private void recoverVolume(Space space, String name) {
-        Volume known = customers.account(space.accountId()).volumes.get(name);
+        int accountId = space.accountId();
+        Volume known = customers.account(accountId).volumes.get(name);
         VolumeVersions versions = new VolumeVersions(transactions, clock, customers, workloads.jobs());
-        VolumeHistory history = known == null ? new VolumeHistory() : versions.edit(space.accountId(), name);
-        archives.newest(space, known == null ? null : known.archive())
-                .filter(newest -> !history.archives().contains(newest.archive()))
-                .ifPresent(newest -> {
-                    long jobId = known == null
-                            ? workloads
-                                    .jobs()
-                                    .add(unclaimed.recoveredJob(space.accountId(), 1, "the volume " + name))
-                                    .id
-                            : known.jobId();
-                    transactions
-                            .changed(customers.account(space.accountId()))
-                            .volumes
-                            .putIfAbsent(name, new Volume(null, 0, jobId));
-                    versions.add(space.accountId(), name, new Volume(newest.archive(), newest.bytes(), jobId));
-                    OpenItems items = new OpenItems(transactions.sql());
-                    items.close(
-                            items.report(Difference.of(
-                                    "volume",
-                                    "the volume of job " + jobId,
-                                    "the storage has newer contents than the store names",
-                                    space.accountId())),
-                            "the volume has the newer contents");
-                });
-        Optional<String> latest = history.find(history.lastNumber).map(Versioning.VolumeVersion::archive);
+        VolumeHistory history = known == null ? new VolumeHistory() : versions.edit(accountId, name);
+        Optional<VolumeHistory> receipt = archives.receipt(space);
+        if (receipt.isEmpty()) {
+            archives.newest(space, known == null ? null : known.archive())
+                    .filter(newest -> !history.archives().contains(newest.archive()))
+                    .ifPresent(newest -> versions.add(
+                            accountId, name, new Volume(newest.archive(), newest.bytes(), reopen(accountId, name))));
+        } else if (receipt.get().lastNumber > history.lastNumber || !archives.hasLatest(space, history)) {
+            VolumeVersion newest = receipt.get().latest().orElseThrow();
+            Volume volume = new Volume(newest.archive(), newest.bytes(), reopen(accountId, name));
+            receipt.get().writers.keySet().removeIf(jobId -> !versions.maySave(jobId));
+            versions.edit(accountId, name).adopt(receipt.get());
+            customers.account(accountId).volumes.put(name, volume);
+        }
+        Optional<String> latest = history.latest().map(VolumeVersion::archive);
         history.forget(older -> !latest.equals(Optional.of(older))
                 && !archives.read(space, older).isWhole());
+    }
+
+    /** Reports a volume's newer contents, creates it if it was lost, and returns its job's id. */
+    private long reopen(int accountId, String name) {
+        Map<String, Volume> volumes = transactions.changed(customers.account(accountId)).volumes;
+        long jobId = volumes.containsKey(name)
+                ? volumes.get(name).jobId()
+                : workloads.jobs().add(unclaimed.recoveredJob(accountId, 1, "the volume " + name)).id;
+        volumes.putIfAbsent(name, new Volume(null, 0, jobId));
+        OpenItems items = new OpenItems(transactions.sql());
+        items.close(
+                items.report(Difference.of(
+                        "volume",
+                        "the volume of job " + jobId,
+                        "the storage has newer contents than the store names",
+                        accountId)),
+                "the volume has the newer contents");
+        return jobId;
     }
 
     /** They count as a checkpoint, because the job may still be running. */

@@ -131,8 +131,10 @@ final class OwnedStorage implements PieceStorage, UnclaimedFiles {
 
     @Override
     public void assign(UnclaimedItem item, Job job) {
-        KeptArchives.Reading newest = new KeptArchives(storage)
-                .newest(spaceOf(item), null)
+        KeptArchives archives = new KeptArchives(storage);
+        KeptArchives.Reading newest = archives.receipt(spaceOf(item))
+                .map(history -> archives.read(spaceOf(item), history.archives().getLast()))
+                .or(() -> archives.newest(spaceOf(item), null))
                 .orElseThrow(
                         () -> GridErrors.WRONG_STATE.because("no complete archive can be read in item " + item.id));
         job.outputsArchive = newest.archive();

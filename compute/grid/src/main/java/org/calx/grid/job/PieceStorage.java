@@ -26,7 +26,11 @@ interface PieceStorage {
     record Stored(String name, long bytes, long usedMs) {
         /** What it takes of a quota. A temporary file is counted by its upload. */
         long countedBytes() {
-            return name.startsWith(".") ? 0 : Math.max(bytes, BLOCK_BYTES);
+            return name.startsWith(".") || isReceipt() ? 0 : Math.max(bytes, BLOCK_BYTES);
+        }
+
+        boolean isReceipt() {
+            return name.startsWith(KeptArchives.RECEIPT_PREFIX);
         }
     }
 

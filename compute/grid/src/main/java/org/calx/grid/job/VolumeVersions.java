@@ -74,13 +74,10 @@ record VolumeVersions(Transactions transactions, GridClock clock, Customers cust
         List<String> dropped =
                 history.keptArchives.stream().filter(old -> !kept.contains(old)).toList();
         history.keptArchives = kept;
-        String space = FileStore.VOLUME + name;
-        if (sparesUploads && !(history.writers.isEmpty() && history.uploads.isEmpty())) {
-            transactions.sql().afterCommit(() -> files.dropArchives(accountId, space, dropped, kept));
-        } else {
-            history.uploadUntilS = 0;
-            transactions.sql().afterCommit(() -> files.retainArchives(accountId, space, kept));
-        }
+        boolean keepsUploads = sparesUploads && history.hasWriters();
+        history.uploadUntilS = keepsUploads ? history.uploadUntilS : 0;
+        PieceStorage.Space space = new PieceStorage.Space(accountId, FileStore.VOLUME + name);
+        transactions.sql().afterCommit(() -> files.tidyVolume(space, history, dropped, keepsUploads));
     }
 
     /** Whether a job that was given a volume may still send a save. */

@@ -100,6 +100,29 @@ public final class VolumeHistory {
         return all().filter(each -> each.version() == number).findFirst();
     }
 
+    /** Returns whether a job or an upload may save changes to a version that is no longer the latest. */
+    public boolean hasWriters() {
+        return !writers.isEmpty() || !uploads.isEmpty();
+    }
+
+    /** Returns the latest version. */
+    public Optional<VolumeVersion> latest() {
+        return find(lastNumber);
+    }
+
+    /** Takes the versions, clashes and writers of a later state of this history. */
+    public void adopt(VolumeHistory later) {
+        versions = later.versions;
+        retired = later.retired;
+        lastNumber = later.lastNumber;
+        keep = later.keep;
+        clashes = later.clashes;
+        savedUploads = later.savedUploads;
+        isConcurrent |= later.isConcurrent;
+        readers.putAll(later.readers);
+        writers.putAll(later.writers);
+    }
+
     /** Adds a version. It replaces an earlier save of the same job, so that checkpoints do not push out all others. */
     public void add(String archive, long bytes, long nowS, long jobId) {
         if (jobId != 0 && !versions.isEmpty() && versions.getLast().jobId() == jobId) {

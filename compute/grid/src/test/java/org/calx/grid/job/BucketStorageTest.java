@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.calx.app.config.ConfigFile;
 import org.calx.grid.client.Archives;
 import org.calx.grid.client.DataLink;
+import org.calx.grid.state.VolumeHistory;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.DataHandler;
 import org.calx.service.shares.FairShares;
@@ -102,16 +103,32 @@ class BucketStorageTest {
     void tidyingFetchesAnOlderVersionsIndexOnce() throws IOException {
         FileStore store = onHost("a");
         List<String> kept = List.of(upload(store, WEIGHTS), upload(store, new byte[] {4}));
-        store.retainArchives(ALICE, SPACE, kept);
+        retain(store, kept);
         String leftover = upload(store, new byte[] {5});
 
         server.deny(request -> request.contains(kept.getFirst()));
-        store.retainArchives(ALICE, SPACE, kept);
+        retain(store, kept);
 
         assertThat(store.pieces(ALICE, SPACE, leftover)).isEmpty();
         assertThatThrownBy(() -> store.pieces(ALICE, SPACE, kept.getFirst())).isInstanceOf(ApiException.class);
         server.deny(_ -> false);
         assertThat(store.pieces(ALICE, SPACE, kept.getFirst())).isPresent();
+    }
+
+    @Test
+    void anotherHostFindsAVolumesLastVersionAmongNewerUploads() throws IOException {
+        FileStore store = onHost("a");
+        PieceStorage.Space space = new PieceStorage.Space(ALICE, SPACE);
+        VolumeHistory history = new VolumeHistory();
+        history.writers.put(1L, "");
+        for (byte content = 0; content < 3; content++) {
+            history.add(upload(store, new byte[] {content}), 1, 0, 1);
+            store.tidyVolume(space, history, List.of(), true);
+        }
+        upload(store, WEIGHTS);
+
+        assertThat(onHost("b").archives.receipt(space).flatMap(VolumeHistory::latest))
+                .isEqualTo(history.latest());
     }
 
     @Test
@@ -249,7 +266,7 @@ class BucketStorageTest {
     @Test
     void erasureTakesEveryCheckpointOutOfTheBucket() throws IOException {
         FileStore store = onHost("a");
-        store.retainArchives(ALICE, SPACE, List.of(upload(store, WEIGHTS), upload(store, new byte[] {4})));
+        retain(store, List.of(upload(store, WEIGHTS), upload(store, new byte[] {4})));
         assertThat(server.objects).isNotEmpty();
 
         store.erase(ALICE);
@@ -281,5 +298,11 @@ class BucketStorageTest {
             }
         };
         return new Archives(link.with(() -> store.ticket(ALICE, SPACE, true)), () -> {}, _ -> {});
+    }
+
+    private static void retain(FileStore store, List<String> archives) {
+        VolumeHistory history = new VolumeHistory();
+        history.keptArchives = archives;
+        store.tidyVolume(new PieceStorage.Space(ALICE, SPACE), history, List.of(), false);
     }
 }
