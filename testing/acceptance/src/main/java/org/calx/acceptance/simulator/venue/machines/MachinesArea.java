@@ -24,6 +24,7 @@ public final class MachinesArea implements Area {
     @Override
     public void configure(Setup setup) {
         GreenBuyers.configure(setup);
+        Archivists.configure(setup);
     }
 
     @Override
@@ -41,6 +42,7 @@ public final class MachinesArea implements Area {
                         Providers.actions(actions),
                         Breakdowns.actions(actions),
                         GreenBuyers.actions(actions),
+                        Archivists.actions(actions),
                         Leftovers.actions(actions),
                         Challenged.actions(actions))
                 .flatMap(List::stream)
@@ -155,7 +157,6 @@ public final class MachinesArea implements Area {
 
         Stream.of("agent_report_idle", "agent_report_loads")
                 .forEach(name -> reasons.put(Actions.fullName(name), "simulated programs use no CPU time"));
-        reasons.put(Actions.fullName("set_storage_limit"), "no story fills a free quota; StoredBytesTest does");
         return reasons;
     }
 }

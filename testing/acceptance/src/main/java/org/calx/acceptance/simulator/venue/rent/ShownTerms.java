@@ -48,7 +48,7 @@ public final class ShownTerms {
         if (Set.of("private/grid.concede", "private/grid.resolve_dispute").contains(method)) {
             decisions.put(params.get("lease_id").asLong(), params.path("upheld").asBoolean(true));
         }
-        Stream.of("amount", "price")
+        Stream.of("amount", "price", "max_gb")
                 .map(params::path)
                 .filter(JsonNode::isNumber)
                 .forEach(named -> namedMicros

@@ -1,5 +1,6 @@
 package org.calx.acceptance.simulator.venue.rent;
 
+import java.math.BigDecimal;
 import org.calx.grid.money.journal.GridDeals;
 import org.calx.grid.money.journal.GridEntryType;
 import org.calx.grid.state.Account;
@@ -7,9 +8,10 @@ import org.calx.grid.state.Commission;
 import org.calx.grid.state.StoragePlan;
 import org.calx.service.money.journal.DealId;
 
-/** Stored files are charged once, at the price that their owner has named, and never above its cap. */
+/** Stored files are charged once, at the price that their owner has named, for the bytes on the disk up to its cap. */
 record StorageRules(Commit commit, Taxes taxes) {
-    private static final long MONTH_S = 730 * 3_600;
+    private static final long HOUR_S = 3_600;
+    private static final long MONTH_S = 730 * HOUR_S;
 
     void check(Mirror.Change<Account> change) {
         StoragePlan before = change.before() == null ? null : change.before().storagePlan;
@@ -24,8 +26,8 @@ record StorageRules(Commit commit, Taxes taxes) {
                 .mapToLong(entry -> entry.period().quantity())
                 .sum();
         long countedGbS = chargedGbS + (after == null ? 0 : after.unbilledGbS) - before.unbilledGbS;
-        if (countedGbS > before.maxGb * (commit.nowS - before.meteredS)) {
-            commit.report("storage-above-cap", deal.toString(), "is charged for " + countedGbS + " more GB-seconds");
+        if (countedGbS != 0 || after == null || after.meteredS != before.meteredS) {
+            recount(deal, before, countedGbS);
         }
         if (chargedGbS > 0) {
             if (!commit.shown.wasNamed(before.priceMicros, "set_storage_limit")) {
@@ -38,6 +40,24 @@ record StorageRules(Commit commit, Taxes taxes) {
                     accountId,
                     Commission.PAYEE_ID,
                     taxes.sellOwn(accountId, chargedGbS * before.priceMicros / MONTH_S, before.taxBps));
+        }
+    }
+
+    /** Each count covers the time since the last, but only an hour of it if the service was away or asleep. */
+    private void recount(DealId deal, StoragePlan plan, long countedGbS) {
+        if (!commit.shown.wasNamed(ShownTerms.micros(BigDecimal.valueOf(plan.maxGb)), "set_storage_limit")) {
+            commit.report("wrong-cap", deal.toString(), "has a cap that nobody named");
+        }
+        long gb = Math.min(plan.maxGb, StoredBytes.excessGb(commit.world, Math.toIntExact(deal.number())));
+        long storedGbS = gb * Math.clamp(commit.nowS - plan.meteredS, 0, HOUR_S);
+        // What may have been charged in a lost time is waived.
+        boolean isWaived = countedGbS == -plan.unbilledGbS
+                && !commit.world.incidents().losses().isEmpty();
+        if (countedGbS != storedGbS && !isWaived) {
+            commit.report(
+                    "storage-miscounted",
+                    deal.toString(),
+                    "is charged for " + countedGbS + " more GB-seconds instead of " + storedGbS);
         }
     }
 }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 import org.calx.acceptance.simulator.venue.money.TaxArea;
 import org.calx.acceptance.simulator.venue.rent.GridAmounts;
+import org.calx.acceptance.simulator.venue.rent.StoredBytes;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Journal;
@@ -41,7 +42,7 @@ class StoredBytesTest {
         setup.setPrices((_, _) -> new BigDecimal("2.50"));
         TaxArea tax = new TaxArea();
         tax.configure(setup);
-        setup.addSetting("limits.paying.storage = 1m");
+        Archivists.configure(setup);
         setup.addSetting("services.grid.storage-price = 73");
         Journal journal = new Journal(_ -> {});
         World world = new World(setup, setup.create(), journal, List.of());
@@ -82,7 +83,7 @@ class StoredBytesTest {
     private static String upload(Customer customer, JsonNode opened) {
         try {
             return new Archives(customer.api().with(() -> opened.get("ticket").asString()), () -> {}, _ -> {}, 1)
-                    .upload(new ByteArrayInputStream(new byte[2 << 20]));
+                    .upload(new ByteArrayInputStream(new byte[StoredBytes.FREE_BYTES + 1]));
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -46,8 +46,7 @@ class EntryCoverageTest {
         assertThat(types().map(JournalFeed::checkName))
                 .as("types without a check")
                 .allMatch(counts::containsKey);
-        // Storage needs a small free quota, and so has a story of its own in StoredBytesTest.
-        assertThat(types().filter(type -> type != GridEntryType.STORAGE).map(JournalFeed::checkName))
+        assertThat(types().map(JournalFeed::checkName))
                 .as("types that were never judged; add an action that produces them to a story")
                 .allMatch(check -> counts.get(check).judged() > 0);
         assertThat(MODEL_FREE_CHECKS)
