@@ -132,10 +132,9 @@ class MonthStoryTest {
         List<Attempt> before = attempts();
         workloads.assertModelAnswersDuring(() -> {
             north.driver.set(workloads.gpuOf("train"), Condition.HOT);
-            stepUntilNotified(north, "node_withheld");
             passQuietly(nowS() + 4 * HOUR_S);
+            assertThat(north.isLastNotification("node_withheld")).isFalse();
             north.setAll(Condition.WELL);
-            stepUntilNotified(north, "node_earning");
         });
         assertThat(attempts()).isEqualTo(before);
     }
@@ -329,13 +328,6 @@ class MonthStoryTest {
             return endS[0] > timeS;
         });
         return endS[0];
-    }
-
-    private void stepUntilNotified(ScriptedHost host, String state) {
-        await(host.name + " is notified of " + state, () -> {
-            step();
-            return host.isLastNotification(state);
-        });
     }
 
     private void awaitNotification(ScriptedHost host, String state) {

@@ -110,6 +110,15 @@ class HealthTest {
         assertThat(seen).isEmpty();
     }
 
+    /** Cards state limits from 85 to 93 °C. */
+    @Test
+    void aCardThatAlwaysRunsHotIsSold() {
+        run(600, 86, 400, 80, true);
+
+        assertThat(twin.anomalies()).containsExactly(Anomaly.OVERHEATING);
+        assertThat(twin.state(nowS)).isEqualTo(NodeTwin.State.HEALTHY);
+    }
+
     @Test
     void eachInjectedAnomalyIsFoundAndEndsWithItsCause() {
         for (int cycle = 0; cycle < 10; cycle++) {

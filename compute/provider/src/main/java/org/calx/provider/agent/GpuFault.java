@@ -17,12 +17,8 @@ record GpuFault(String gpu, GpuProblem problem, long sinceS, boolean awaitsProbe
     static final String ALL = "all";
 
     static final String CUDA = "cuda";
-    static final String HOT = "hot";
     static final String UNCLEARED = "uncleared";
     static final String XID = "xid_";
-
-    /** Shorter heat is ignored. */
-    private static final long MIN_HOT_S = 60;
 
     /** The hardware at least halves the clock in a slowdown. A short one is not worth moving the work. */
     private static final long MAX_SLOWDOWN_S = 300;
@@ -38,7 +34,7 @@ record GpuFault(String gpu, GpuProblem problem, long sinceS, boolean awaitsProbe
     /** Adds the rule of recovery to a finding. */
     static GpuProblem problem(String code, String cause, String remedy) {
         GpuRecovery recovery = GpuRecovery.AFTER_PROBE;
-        if (HOT.equals(code) || SLOWDOWNS.contains(code)) {
+        if (SLOWDOWNS.contains(code)) {
             recovery = GpuRecovery.WHEN_NORMAL;
         } else if (code.startsWith(XID) || NEED_RESET.contains(code)) {
             recovery = GpuRecovery.AFTER_RESET;
@@ -47,9 +43,6 @@ record GpuFault(String gpu, GpuProblem problem, long sinceS, boolean awaitsProbe
     }
 
     GpuState state(long nowS) {
-        if (HOT.equals(problem.code())) {
-            return nowS - sinceS < MIN_HOT_S ? GpuState.READY : GpuState.WITHHELD;
-        }
         boolean isBrief = SLOWDOWNS.contains(problem.code()) && nowS - sinceS < MAX_SLOWDOWN_S;
         return isBrief || HARMLESS_TO_WORK.contains(problem.code()) ? GpuState.WITHHELD : GpuState.UNUSABLE;
     }

@@ -25,7 +25,6 @@ import org.calx.provider.telemetry.Xid;
 
 /** The faults of one node's GPUs. One lasts while a reading shows it, and then until CUDA has started. It is part of the journal. */
 final class GpuLedger {
-    private static final int HOT_C = 85;
     private static final String RESTART = "restart the machine";
     private static final String LOST = "gpu_lost";
 
@@ -162,16 +161,8 @@ final class GpuLedger {
                 }
             }
             for (Gpu gpu : report.gpus()) {
-                String address = gpu.text(Metric.PCI_BUS_ID);
                 if (gpu.is(Metric.MIG_ENABLED)) {
-                    add(address, "mig", "MIG is enabled", "run nvidia-smi -mig 0");
-                }
-                if (gpu.exceeds(Metric.TEMPERATURE_C, HOT_C - 1)) {
-                    add(
-                            address,
-                            GpuFault.HOT,
-                            "a GPU runs at " + HOT_C + " °C or more",
-                            "check fans, airflow and inlet temperature");
+                    add(gpu.text(Metric.PCI_BUS_ID), "mig", "MIG is enabled", "run nvidia-smi -mig 0");
                 }
             }
         }
@@ -179,7 +170,8 @@ final class GpuLedger {
         void add(String place, Finding finding) {
             if (finding.severity() == Finding.Severity.DRAIN) {
                 String prefix = finding.code().startsWith(GpuFault.XID) ? "" : finding.code() + ": ";
-                add(place, finding.code(), prefix + finding.found(), finding.remedy());
+                String found = LOST.equals(finding.code()) ? "a GPU does not answer" : finding.found();
+                add(place, finding.code(), prefix + found, finding.remedy());
             }
         }
 

@@ -83,7 +83,8 @@ class GpuHostTest extends AgentTestBase {
         assertThat(cudaChecks()).containsExactly("passed");
 
         driver.set(2, Condition.LOST);
-        driver.set(0, Condition.HOT);
+        driver.set(0, Condition.THROTTLED);
+        driver.set(1, Condition.HOT);
         live(200);
         assertThat(states()).containsExactly(GpuState.WITHHELD, GpuState.READY);
         assertThat(usedS(lease)).isEqualTo(200);

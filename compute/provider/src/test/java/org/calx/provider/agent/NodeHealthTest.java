@@ -20,6 +20,7 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
+import org.calx.provider.internal.vm.Hypervisor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -119,6 +120,22 @@ class NodeHealthTest {
         assertThat(changes().get("n1")).startsWith("GPU-b has gone");
         save("grade.json", "{\"tflops\": 750, \"memory_gbps\": 3000, \"measured_s\": " + (nowS + 1) + "}");
         assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void aGradeEndsWhenTenantsMoveIntoGuestsOrOutOfThem() throws IOException {
+        for (Hypervisor.Mode mode : List.of(Hypervisor.Mode.KVM, Hypervisor.Mode.OFF)) {
+            new GradedGpus(folder)
+                    .remember(inventory(NODE, nowS).spec().stream().toList());
+            assertThat(changes()).isEmpty();
+
+            new Hypervisor(Tools.system(), folder).choose(mode);
+
+            assertThat(changes().get("n1")).startsWith("--vm has changed");
+            long laterS = nowS + 1 + mode.ordinal();
+            save("grade.json", "{\"tflops\": 750, \"memory_gbps\": 3000, \"measured_s\": " + laterS + "}");
+            assertThat(changes()).isEmpty();
+        }
     }
 
     private Map<String, String> changes() {

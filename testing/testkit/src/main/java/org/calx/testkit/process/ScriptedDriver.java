@@ -40,6 +40,8 @@ public final class ScriptedDriver {
         WELL,
         /** It runs at 86 °C, and works. */
         HOT,
+        /** It has reached its limit of heat, so the hardware slows it. */
+        THROTTLED,
         /** It has fallen off the bus. */
         LOST,
         /** The driver has been updated, which stops all GPUs. */

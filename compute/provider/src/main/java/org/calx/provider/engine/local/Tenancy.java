@@ -31,6 +31,9 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
     /** The memory, and the scratch space, of a lease without units. */
     static final long ACCESS_BYTES = 256 * MIB;
 
+    /** VFIO pins all of a guest's memory, and a probe runs beside the tenants' guests. */
+    private static final long PROBE_GUEST_BYTES = 2_048 * MIB;
+
     private static final List<String> INIT = Sandbox.words("/bin/sh /calx/init.sh /calx");
     private static final List<String> PACK = Sandbox.words("/bin/sh /calx/pack.sh /calx");
 
@@ -140,14 +143,16 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
 
     private List<String> container(
             LocalRun run, Path files, List<Integer> units, String imageId, List<String> program) {
-        List<Integer> cores = machine.coresOf(units);
+        boolean isProbeGuest =
+                run.job().leaseId() == CudaProbe.LEASE_ID && hypervisor().isOn();
+        List<Integer> cores = isProbeGuest ? machine.coresOf(units).subList(0, 1) : machine.coresOf(units);
         GpuAccess gpus = machine.access(tools, units);
         gpus.devices().putAll(rdmaDevices(run, units));
         Workspace space = workspace(run);
         Podman.Limits limits = new Podman.Limits(
                 space.ids(),
                 cores,
-                memoryBytes(units.size()),
+                Math.min(memoryBytes(units.size()), isProbeGuest ? PROBE_GUEST_BYTES : Long.MAX_VALUE),
                 machine.maxProcesses() * cores.size(),
                 gpus,
                 networks().open(run, peers(run), adapters(run, units)),

@@ -3,6 +3,9 @@ package org.calx.provider.engine.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.calx.provider.Tools;
@@ -35,6 +38,18 @@ class GpuResetTest {
         driver.set(1, ScriptedDriver.Condition.LOST);
         assertThat(clean(folder).succeeded()).isEmpty();
         assertThat(mode(GPUS.getFirst())).isEqualTo("Enabled");
+    }
+
+    @Test
+    void aGpuThatAProgramKeepsOpenIsNotReset(@TempDir Path folder) throws IOException {
+        assumeTrue(Machine.isRoot() && tools.find("cc").isPresent(), "needs root and a C compiler");
+        new ScriptedDriver(folder, 2).environment().forEach((name, value) -> tools = tools.with(name, value));
+
+        try (InputStream _ = Files.newInputStream(folder.resolve("dev/nvidia1"))) {
+            assertThat(clean(folder).succeeded()).isEmpty();
+        }
+
+        assertThat(GPUS).map(this::mode).containsOnly("Enabled");
     }
 
     private GpuReset clean(Path folder) {
