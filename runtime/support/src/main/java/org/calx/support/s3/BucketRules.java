@@ -22,7 +22,7 @@ public final class BucketRules {
 
     private static final String MISSING_RULE = """
         {"Status": "Enabled", "Filter": {"Prefix": "%s"}, "NoncurrentVersionExpiration": {"NoncurrentDays": 7}, \
-        "Expiration": {"ExpiredObjectDeleteMarker": true}}""";
+        "Expiration": {"ExpiredObjectDeleteMarker": true}, "AbortIncompleteMultipartUpload": {"DaysAfterInitiation": 7}}""";
 
     private BucketRules() {}
 
