@@ -64,6 +64,10 @@ class ScriptingTest(unittest.TestCase):
         self.assertEqual([(file["path"], file["bytes"]) for file in volume.files()], [("texts/a.txt", 5)])
         volume.get(self.folder / "copy", "texts")
         self.assertEqual((self.folder / "copy/a.txt").read_text(), "first")
+        volume.set_shared()
+        self.assertTrue(self.compute.client.send(grid.get_volume(name="corpus"))["is_concurrent"])
+        volume.delete_file("texts/a.txt")
+        self.assertEqual(volume.files(), [])
         volume.delete()
         with self.assertRaises(CalxError):
             volume.files()

@@ -66,6 +66,14 @@ class Volume:
         result, _ = _volumes._read(self.compute.client, self._options(path=path, at=version))
         return cast("dict[str, list[VolumeFile]]", result)["files"]
 
+    def set_shared(self, shared: bool = True) -> None:
+        """Lets jobs and uploads write it side by side, or one at a time. Sharing creates a new volume."""
+        self.compute.client.send(grid.set_volume(name=self.name, concurrent=shared))
+
+    def delete_file(self, path: str) -> None:
+        """Saves the next version without a file, or without a folder and its contents."""
+        _volumes._remove(self.compute.client, self._options(remove=path))
+
     def delete(self) -> None:
         """Deletes the volume with all its versions."""
         self.compute.client.send(grid.delete_volume(name=self.name))
