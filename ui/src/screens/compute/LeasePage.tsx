@@ -93,7 +93,7 @@ export function LeasePage({ leaseId, info: { currency, now_s } }: { leaseId: num
         <Stack>
           <Jobs leaseId={leaseId} mayRun={mayRent && hasMachines(lease)} />
           <TerminalPanel leaseId={hasMachines(lease) && lease.state === 'running' ? leaseId : undefined} />
-          <Usage leaseId={leaseId} />
+          {lease.model !== 'CPU' && <Usage leaseId={leaseId} />}
         </Stack>
         <Stack>
           {hasMachines(lease) && <Connect leaseId={leaseId} />}
