@@ -53,6 +53,12 @@ class VolumesTest(unittest.TestCase):
         self.assertEqual((self.copy / "a/é b").read_bytes(), b"hello")
         self.assertFalse((self.copy / "out").is_symlink())
 
+    def test_a_local_folder_in_the_place_of_a_file_is_named_and_stays(self) -> None:
+        (self.copy / "a/é b/kept").mkdir(parents=True)
+        with contextlib.redirect_stderr(io.StringIO()), self.assertRaisesRegex(CalxError, "é b is a folder, where"):
+            download(self.reader, self.reader.entries(self.version(self.manifest())), "", self.copy)
+        self.assertTrue((self.copy / "a/é b/kept").is_dir())
+
     def upload_while_resized(self, name: str, size: int) -> str:
         file = self.source / name
         file.write_bytes(b"x" * 9 * MIB)

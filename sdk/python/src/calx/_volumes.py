@@ -262,6 +262,8 @@ def download(reader: Reader, entries: dict[str, Entry], top: str, folder: Path) 
         if not parts or parts[0].lower() == _DRAFT:
             continue
         file = _make_folders(folder, parts[:-1]) / parts[-1]
+        if entry.kind in (FILE, SYMLINK) and file.is_dir() and not file.is_symlink():
+            raise CalxError(f"{file} is a folder, where the volume has a file or a link")
         if entry.kind == FILE:
             _write(reader, entry, file, folder / _DRAFT)
         elif entry.kind == FOLDER:

@@ -175,7 +175,7 @@ class Compute:
         """
         if hours is None and budget is None and lease_id is None:
             raise InvalidInputError("limit the job's cost with hours or budget, or give a lease_id")
-        model, has_count, count = (gpus or "").partition(":")
+        model, has_count, count = str(gpus or "").partition(":")
         machines = {"model": model or None, "gpus": count if has_count else None, "cores": cores, "tier": tier}
         keys = {
             "name": name,

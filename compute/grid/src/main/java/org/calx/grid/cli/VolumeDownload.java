@@ -61,6 +61,9 @@ record VolumeDownload(PieceReader reader, Path folder, PrintStream notes) {
         createFolders(entry.type() == FileEntry.FOLDER ? path : FileEntry.parentOf(path));
         Path file = folder.resolve(path);
         String link = FileEntry.decode(entry.link());
+        if (entry.type() != FileEntry.FOLDER && Files.isDirectory(file, NOFOLLOW_LINKS)) {
+            throw new IOException(file + " is a folder, where the volume has a file or a link");
+        }
         if (entry.type() == FileEntry.FILE) {
             writeFile(entry, file);
             return true;

@@ -32,6 +32,8 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.report.Seeds;
 import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.Test;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /** Writers side by side. */
 class SharedVolumesTest extends VolumeWritersTestBase {
@@ -128,6 +130,16 @@ class SharedVolumesTest extends VolumeWritersTestBase {
 
         assertThat(get(null)).isEqualTo(Map.of("a", "file", "b/new", "4"));
         assertThat(details().clashes()).extracting(VolumeClash::path).containsExactly("a/new");
+    }
+
+    @Test
+    void aLocalFolderInThePlaceOfAFileIsNamedAndStays() throws IOException {
+        put("step", "1");
+        Path kept = Files.createDirectories(home.resolve("copy/step"));
+
+        assertThatThrownBy(() -> commands().get("", Optional.empty(), kept.getParent()))
+                .hasMessageContaining("step is a folder, where the volume has a file");
+        assertThat(kept).isEmptyDirectory();
     }
 
     @Test
