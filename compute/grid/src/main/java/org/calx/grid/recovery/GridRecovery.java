@@ -13,6 +13,7 @@ import org.calx.grid.job.FileStore;
 import org.calx.grid.job.Volumes;
 import org.calx.grid.market.Leases;
 import org.calx.grid.money.Settlement;
+import org.calx.grid.money.journal.BillAudit;
 import org.calx.grid.money.journal.DealHolds;
 import org.calx.grid.money.journal.GridDeals;
 import org.calx.grid.money.journal.GridEntryType;
@@ -89,6 +90,7 @@ public final class GridRecovery implements DealHooks {
         recovery.useDeals(this);
         settlement.journal.outageHours().declare();
         SelfAudit.declare(grid.runtime, api, new GridAudit(dealHolds, grid.tables, grid.cardCredit));
+        recovery.useAuditor(new BillAudit(recovery));
         recovery.useTransactions(work -> grid.transact(() -> {
             work.accept(grid.sql());
             return null;

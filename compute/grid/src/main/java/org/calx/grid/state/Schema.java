@@ -161,7 +161,15 @@ public final class Schema {
             CardJournal.MIGRATION,
             RentTax.MIGRATION,
             "ALTER TABLE book_trade ADD COLUMN net_micros BIGINT;",
-            JOB_SAMPLES);
+            JOB_SAMPLES,
+            // Earlier entries have no terms. Row 0 marks the end of their charges, and their earnings stay as opening
+            // sums.
+            """
+        CREATE TABLE bill_terms (id BIGINT PRIMARY KEY, entry BIGINT NOT NULL, last_charge BIGINT NOT NULL, body TEXT NOT NULL);
+        INSERT INTO bill_terms SELECT 0, 0, COALESCE(MAX(id), 0), '' FROM charge;
+        CREATE TABLE opening_earning (account INTEGER, month TEXT, micros BIGINT NOT NULL, PRIMARY KEY (account, month));
+        INSERT INTO opening_earning SELECT account, month, micros FROM earning;
+        """);
 
     private Schema() {}
 }

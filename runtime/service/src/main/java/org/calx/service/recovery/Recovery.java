@@ -57,7 +57,7 @@ public final class Recovery {
     private final List<Consumer<Transaction>> comparisons = new ArrayList<>();
     private Consumer<Consumer<Transaction>> transactions;
     private DealHooks hooks = new StoredDeals(Currency.USD);
-    private Optional<Auditor> auditor = Optional.empty();
+    private final List<Auditor> auditors = new ArrayList<>();
     private boolean isDeclared;
     private boolean hasRead;
     private boolean isPrompted;
@@ -140,9 +140,9 @@ public final class Recovery {
         new CorrectingTransfers(this, host, api.name()).declare(api);
     }
 
-    /** Sets who audits the service while it works. */
+    /** Adds one who audits the service while it works. */
     public void useAuditor(Auditor own) {
-        auditor = Optional.of(own);
+        auditors.add(own);
     }
 
     /**
@@ -151,7 +151,7 @@ public final class Recovery {
      * @return one sentence for each difference; none for a service without journals
      */
     public List<String> auditAll() {
-        return auditor.map(Auditor::checkAll).orElse(List.of());
+        return auditors.stream().flatMap(own -> own.checkAll().stream()).toList();
     }
 
     /** Takes note that an item has begun or ceased to freeze a deal. */
@@ -284,7 +284,7 @@ public final class Recovery {
     /** For the runtime: takes lost notes, carries out decisions and audits. Returns the work done, which excludes the audit. */
     public int doWork(long nowNs) {
         int work = advanceItems(nowNs);
-        auditor.ifPresent(own -> own.checkSlice(nowNs - Environment.skippedNs()));
+        auditors.forEach(own -> own.checkSlice(nowNs - Environment.skippedNs()));
         return work;
     }
 

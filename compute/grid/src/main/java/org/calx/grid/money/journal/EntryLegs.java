@@ -30,7 +30,7 @@ final class EntryLegs {
     private final List<Leg> legs = new ArrayList<>();
     private final Map<Leg, PaymentPurpose> purposes = new HashMap<>();
     private final List<Leg> collectable = new ArrayList<>();
-    private final List<Posting.Transfer> cancelled = new ArrayList<>();
+    private final List<EntryBill.Share> shares = new ArrayList<>();
 
     EntryLegs(Posting posting, CardCredit credit, JournalStore store, Currency currency) {
         this.posting = posting;
@@ -46,9 +46,20 @@ final class EntryLegs {
                             in(hold.accountId(), hold.to()),
                             hold.micros()));
                 case Posting.Move move -> addMove(move);
-                case Posting.Transfer debt when debt.from() == null -> addDebt(debt);
-                case Posting.Transfer payment -> addPayment(payment);
+                case Posting.Transfer transfer -> addShare(transfer);
             }
+        }
+    }
+
+    /** Card money never passes between related accounts, so paying or owing may cancel some of a line. */
+    private void addShare(Posting.Transfer line) {
+        int fromLeg = entry().legs().size();
+        long cancelledMicros = line.from() == null ? addDebt(line) : addPayment(line);
+        int toLeg = entry().legs().size();
+        int sourceId = line.from() == null ? line.flow().payerId() : line.from().accountId();
+        if (line.flow().booking() != Flow.Booking.NONE || cancelledMicros != 0) {
+            shares.add(new EntryBill.Share(
+                    line.flow(), line.part(), sourceId, line.toAccountId(), fromLeg, toLeg, cancelledMicros));
         }
     }
 
@@ -66,9 +77,9 @@ final class EntryLegs {
         return collectable;
     }
 
-    /** What does not move, because card money never passes between related accounts. */
-    List<Posting.Transfer> cancelled() {
-        return cancelled;
+    /** What the legs mean for bills and earnings. */
+    List<EntryBill.Share> shares() {
+        return shares;
     }
 
     private void addMove(Posting.Move move) {
@@ -81,22 +92,21 @@ final class EntryLegs {
         legs.add(new Leg(purpose, move.from().pocket(), move.to().pocket(), move.micros() - cardMicros));
     }
 
-    /** Pays first from a pocket's card money. What another account pays to a buyer by card becomes card credit. */
-    private void addPayment(Posting.Transfer line) {
+    /** Pays first from a pocket's card money. What another account pays to a buyer by card becomes card credit. Returns what is cancelled. */
+    private long addPayment(Posting.Transfer line) {
         PaymentPurpose purpose = purposeOf(line);
         Optional<Funding> card = credit.funding(purpose);
         int payerId = line.from().accountId();
         int payeeId = line.toAccountId();
         long cardMicros = cardMicros(card, line.from(), line.micros());
+        long cancelledMicros = 0;
         if (cardMicros > 0) {
             // A provider can turn out to be related after the hold. If it were paid, it could cash the card out.
             boolean isReturned = credit.isRelated(payerId, payeeId);
             int cardAccountId = card.get().payerId();
             credit.spend(card.get(), cardMicros, isReturned, purpose);
             add(line, in(cardAccountId, line.from()), Pocket.cash(isReturned ? cardAccountId : payeeId), cardMicros);
-            if (isReturned && payerId != payeeId) {
-                cancelled.add(new Posting.Transfer(line.flow(), line.part(), line.from(), payeeId, cardMicros));
-            }
+            cancelledMicros = isReturned && payerId != payeeId ? cardMicros : 0;
         }
         long cashMicros = line.micros() - cardMicros;
         Optional<Funding> payeesCard =
@@ -107,28 +117,29 @@ final class EntryLegs {
                 line.from().pocket(),
                 Pocket.cash(payeesCard.map(Funding::payerId).orElse(payeeId)),
                 cashMicros);
+        return cancelledMicros;
     }
 
-    /** A buyer by card repays from its credit, into which the money went. */
-    private void addDebt(Posting.Transfer line) {
+    /** A buyer by card repays from its credit, into which the money went. Returns what is cancelled. */
+    private long addDebt(Posting.Transfer line) {
         int debtorId = line.flow().payerId();
         int creditorId = line.toAccountId();
         if (debtorId == creditorId || NOT_COLLECTED.contains(line.part())) {
             add(line, Pocket.owed(debtorId), Pocket.owed(creditorId), line.micros());
-            return;
+            return 0;
         }
         PaymentPurpose purpose = purposeOf(line);
         Optional<Funding> card = credit.funding(purpose);
         if (card.filter(found -> found.accountId() == creditorId).isPresent()
                 && credit.isRelated(debtorId, creditorId)) {
             // The buyer has this money back already.
-            cancelled.add(line);
-            return;
+            return line.micros();
         }
         Optional<Funding> debtorsCard = card.filter(found -> found.accountId() == debtorId);
         debtorsCard.ifPresent(found -> credit.receive(found, -line.micros(), purpose));
         Pocket debtor = Pocket.owed(debtorsCard.map(Funding::payerId).orElse(debtorId));
         collectable.add(add(line, debtor, Pocket.owed(creditorId), line.micros()));
+        return 0;
     }
 
     /** The card money that a pocket has left after the legs so far, up to a max. */

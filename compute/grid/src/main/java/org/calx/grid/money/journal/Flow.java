@@ -21,7 +21,9 @@ public record Flow(Purpose purpose, int payerId, int payeeId, Booking booking) {
         /** Neither side is the buyer. */
         EARNINGS,
         /** It is on no bill, and in nobody's earnings. */
-        NONE
+        NONE,
+        /** The payer is the buyer, and the payee is the venue, which has no earnings. */
+        VENUE_SALE
     }
 
     /** Returns a flow from a deal's buyer. */

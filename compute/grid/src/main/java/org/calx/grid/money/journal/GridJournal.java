@@ -222,7 +222,7 @@ public final class GridJournal {
             return new Journal.Label(new Subject(kind, GridDeals.reference(deal), 0), legs.describe(leg));
         });
         legs.collectable().forEach(debt -> collect(deal, debt, legs.describe(debt)));
-        statements.derive(posting, legs.cancelled());
+        statements.derive(posting, legs.entry().legs(), legs.shares());
     }
 
     /** A declared defaulter's debts wait for their rank. Its estate pays in cash, so a debt in card money stays outside it. */

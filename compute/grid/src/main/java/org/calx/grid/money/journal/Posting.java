@@ -9,7 +9,7 @@ import org.calx.service.money.journal.Period;
 
 /**
  * An entry that is being put together. Each line changes its pockets' balances at once, so that the next line sees what is left.
- * {@link #post} then derives the journal's entry, the payments, the bill and the earnings from the lines.
+ * {@link #post} then turns the lines into the journal's entry, from which the payments, the bill and the earnings follow.
  */
 public final class Posting {
     final GridEntryType type;
@@ -18,6 +18,9 @@ public final class Posting {
 
     /** Null unless a flow is on a buyer's bill. */
     BillItem billItem;
+
+    /** Null unless it is for stored files. */
+    StorageSale storageSale;
 
     private final GridJournal journal;
     private final Supplier<DealId> deal;

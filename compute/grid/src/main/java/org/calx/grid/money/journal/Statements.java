@@ -1,16 +1,14 @@
 package org.calx.grid.money.journal;
 
-import java.time.Instant;
 import java.time.YearMonth;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.money.journal.EntryBill.Item;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.state.Document;
 import org.calx.grid.state.FirmContract;
@@ -25,9 +23,13 @@ import org.calx.service.internal.tax.TaxEntry;
 import org.calx.service.internal.tax.TaxLedger;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.internal.tax.TaxTerms;
+import org.calx.service.method.ApiJson;
+import org.calx.service.money.journal.JournalStore;
+import org.calx.service.money.journal.Leg;
 import org.calx.service.money.journal.Period;
+import org.calx.service.store.Transaction;
 
-/** Derives buyers' bills and sellers' earnings from entries. Nothing else writes them. */
+/** Stores each entry's terms, and books the bills and earnings that {@link EntryBill} derives. Nothing else writes them. */
 public final class Statements {
     public static final String RENT = "Rent and fees, less refunds and cover";
     public static final String COMMISSION = "Commission";
@@ -36,8 +38,6 @@ public final class Statements {
     public static final String COMMISSION_OF_MONTH = "Commission for usage: ";
     public static final String STORED_FILES = "Stored files";
     private static final String INSERT_CHARGE = "INSERT INTO charge VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
-    private static final String KEPT_TAX = "VAT kept back";
-    private static final String OUTAGE_HOURS = "Hours during an outage of the venue";
 
     private final Transactions transactions;
     private final GridClock clock;
@@ -45,9 +45,6 @@ public final class Statements {
     private final Sales sales;
     private final Table<Lease> leases;
     private final ObjLongConsumer<Lease> budgets;
-
-    /** A line of an account's payout statement. */
-    private record Item(int accountId, String text) {}
 
     Statements(
             Transactions transactions,
@@ -104,87 +101,56 @@ public final class Statements {
         return kind == BillItem.Kind.USAGE || kind == BillItem.Kind.CORRECTION;
     }
 
-    /**
-     * Books an entry.
-     *
-     * @param cancelled the parts of its lines that do not move, and which a credit takes off the papers again
-     */
-    void derive(Posting posting, List<Posting.Transfer> cancelled) {
-        Map<Item, Long> earnedMicros = new LinkedHashMap<>();
-        for (Posting.Transfer line : cancelled) {
-            long micros = addFlow(earnedMicros, line.flow().reversed(), RENT, RENT, line.micros());
-            charge(BillItem.credit(leases.find(posting.deal().number()).orElseThrow()), Period.NONE, micros);
-        }
-        long billedMicros = 0;
-        for (Posting.Line each : posting.lines) {
-            if (each instanceof Posting.Transfer line && line.flow().booking() != Flow.Booking.NONE) {
-                billedMicros += addLine(earnedMicros, posting, line);
+    /** Books an entry that has just been posted. */
+    void derive(Posting posting, List<Leg> legs, List<EntryBill.Share> shares) {
+        Transaction sql = transactions.sql();
+        String month = earlierMonth(posting).map(YearMonth::toString).orElse("");
+        var terms = new EntryBill.Terms(
+                posting.type, posting.deal().number(), clock.nowS(), month, shares, new TreeMap<>());
+        EntryBill bill = new EntryBill(terms, legs);
+        // The id of an erased charge is not used again.
+        long chargeId = sql.number("SELECT last_charge FROM bill_terms ORDER BY id DESC LIMIT 1");
+        for (int index = 0; index < bill.chargedMicros.size(); index++) {
+            List<Object> row = charge(posting, bill.chargedMicros, index);
+            if (!row.isEmpty()) {
+                chargeId = Math.max(sql.nextId("charge"), chargeId + 1);
+                row.addFirst(chargeId);
+                terms.charges().put(index, row);
+                insertCharge(sql, bill.row(index));
             }
         }
-        earnedMicros.forEach(this::earn);
-        if (posting.billItem != null) {
-            charge(posting.billItem, posting.period, billedMicros);
-        } else if (billedMicros != 0) {
+        bill.commissionsMicros.forEach(
+                each -> invoiceCommission(each.getKey(), posting.period.fromS(), each.getValue()));
+        bill.earnedMicros.forEach((item, micros) -> {
+            addEarning(sql, bill.month(item), micros);
+            enter(item, PaperSeries.PAYOUT, TaxTerms.NONE, TaxEntry.Posting.NONE, micros);
+        });
+        if (!shares.isEmpty() || !terms.charges().isEmpty()) {
+            long entryId = legs.isEmpty() ? 0 : new JournalStore(sql).lastId();
+            String json = ApiJson.MAPPER.writeValueAsString(terms);
+            sql.update("INSERT INTO bill_terms VALUES (?, ?, ?, ?)", sql.nextId("bill_terms"), entryId, chargeId, json);
+        }
+    }
+
+    /** Returns the columns of the line for one of an entry's amounts, without id and amount; none for an empty line. */
+    private List<Object> charge(Posting posting, List<Long> chargedMicros, int index) {
+        long micros = chargedMicros.get(index);
+        if (index < chargedMicros.size() - 1) {
+            return charge(BillItem.credit(leases.require(posting.deal().number())), Period.NONE, micros);
+        } else if (posting.storageSale != null) {
+            return charge(posting.storageSale, posting.period);
+        } else if (posting.billItem == null && micros != 0) {
             throw new IllegalStateException(posting.type.word() + " of " + posting.deal() + " is on no bill");
         }
+        return posting.billItem == null ? List.of() : charge(posting.billItem, posting.period, micros);
     }
 
-    /** The payee earns the whole line, and then passes on the part that goes to another. Returns what the buyer is charged. */
-    private long addLine(Map<Item, Long> earned, Posting posting, Posting.Transfer line) {
-        Flow flow = line.flow();
-        long micros = line.micros();
-        long number = posting.deal().number();
-        Optional<YearMonth> earlier = earlierMonth(posting);
-        String text = posting.type == GridEntryType.DEPOSIT_PAYOUT
-                ? "Deposit for the sold rent of contract: " + number
-                : RENT;
-        long billedMicros = addFlow(
-                earned, flow, text, earlier.map(month -> RENT_OF_MONTH + month).orElse(text), micros);
-        switch (line.part()) {
-            case SOLD_RENT -> shift(earned, flow.payeeId(), line.toAccountId(), RENT, micros);
-            case TAX -> add(earned, flow.payeeId(), KEPT_TAX, -micros);
-            case COMMISSION, RETURNED_TAX, OUTAGE -> {
-                Optional<String> dated = earlier.map(month -> COMMISSION_OF_MONTH + month);
-                add(earned, flow.payeeId(), dated.orElse(COMMISSION), -micros);
-                add(earned, flow.payeeId(), KEPT_TAX, line.part() == Posting.Part.RETURNED_TAX ? micros : 0);
-                add(earned, flow.payeeId(), OUTAGE_HOURS, line.part() == Posting.Part.OUTAGE ? micros : 0);
-                invoiceCommission(flow.payeeId(), dated.orElse(INVOICED_COMMISSION), posting.period.fromS(), micros);
-            }
-            // The finance service collects this part, and has it on its own statements.
-            case TITLES ->
-                shift(
-                        earned,
-                        line.toAccountId(),
-                        flow.payerId(),
-                        "Claimed from the titles of contract: " + number,
-                        micros);
-            default -> {
-                // The payee keeps it.
-            }
+    static void insertCharge(Transaction sql, List<Object> row) {
+        int taxColumn = row.size() - 2;
+        sql.update(INSERT_CHARGE, row.subList(0, taxColumn).toArray());
+        if (((Number) row.get(taxColumn)).longValue() != 0) {
+            sql.update("INSERT INTO charge_tax VALUES (?, ?, ?)", row.getFirst(), row.get(taxColumn), row.getLast());
         }
-        if (line.from() != null) {
-            shift(earned, line.from().accountId(), flow.payerId(), "Guarantee for contract: " + number, micros);
-        }
-        return billedMicros;
-    }
-
-    /** Returns what the buyer is charged; negative for a credit. */
-    private static long addFlow(Map<Item, Long> earned, Flow flow, String payerText, String payeeText, long micros) {
-        boolean buyerPays = flow.booking() == Flow.Booking.CHARGE;
-        boolean buyerGets = flow.booking() == Flow.Booking.CREDIT;
-        add(earned, flow.payeeId(), payeeText, buyerGets ? 0 : micros);
-        add(earned, flow.payerId(), payerText, buyerPays ? 0 : -micros);
-        return buyerPays ? micros : buyerGets ? -micros : 0;
-    }
-
-    /** Shows on both statements what one account pays for another, so that each one's papers add up to its cash. */
-    private static void shift(Map<Item, Long> earned, int fromId, int toId, String text, long micros) {
-        add(earned, fromId, text, -micros);
-        add(earned, toId, text, micros);
-    }
-
-    private static void add(Map<Item, Long> earned, int accountId, String text, long micros) {
-        earned.merge(new Item(accountId, text), micros, Math::addExact);
     }
 
     /** Usage that ran wholly in another month gets lines that name that month. */
@@ -196,50 +162,37 @@ public final class Statements {
                         && !month.equals(YearMonth.from(rules.date(clock.nowS()))));
     }
 
-    /** Adds to the total of this UTC month, and to a line of the payout statement. */
-    private void earn(Item item, long micros) {
-        if (micros == 0) {
-            return;
-        }
-        transactions
-                .sql()
-                .update(
-                        "INSERT INTO earning VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = earning.micros + excluded.micros",
-                        item.accountId,
-                        YearMonth.from(Instant.ofEpochSecond(clock.nowS()).atOffset(ZoneOffset.UTC))
-                                .toString(),
-                        micros);
-        enter(item, PaperSeries.PAYOUT, TaxTerms.NONE, TaxEntry.Posting.NONE, micros);
+    static void addEarning(Transaction sql, Item month, long micros) {
+        sql.update(
+                "INSERT INTO earning VALUES (?, ?, ?) ON CONFLICT (account, month) DO UPDATE SET micros = earning.micros + excluded.micros",
+                month.accountId(),
+                month.text(),
+                micros);
     }
 
     /** A principal's commission is its margin, and so on no invoice. */
-    private void invoiceCommission(int accountId, String text, long suppliedS, long micros) {
+    private void invoiceCommission(Item item, long suppliedS, long micros) {
         if (!policy.taxRules().is(TaxRules.Role.PRINCIPAL)) {
-            TaxTerms terms = policy.taxRules().sale(new BillingRegister(transactions.sql()).of(accountId), suppliedS);
-            enter(
-                    new Item(accountId, text),
-                    PaperSeries.COMMISSION,
-                    terms,
-                    TaxEntry.Posting.COMMISSION.under(terms),
-                    micros);
+            TaxTerms terms =
+                    policy.taxRules().sale(new BillingRegister(transactions.sql()).of(item.accountId()), suppliedS);
+            enter(item, PaperSeries.COMMISSION, terms, TaxEntry.Posting.COMMISSION.under(terms), micros);
         }
     }
 
     private void enter(Item item, PaperSeries series, TaxTerms terms, TaxEntry.Posting books, long micros) {
         TaxEntry.Heading heading =
-                new TaxEntry.Heading(item.accountId, series, policy.settings().currency(), 0, terms, books);
+                new TaxEntry.Heading(item.accountId(), series, policy.settings().currency(), 0, terms, books);
         new TaxLedger(transactions.sql())
-                .add(new TaxEntry(heading, item.text, micros), policy.taxRules().date(clock.nowS()));
+                .add(
+                        new TaxEntry(heading, item.text(), micros),
+                        policy.taxRules().date(clock.nowS()));
     }
 
-    /** Adds stored files to the bill and the invoice of this month. Their line has lease and cluster 0, and otherwise is like a disk's. */
-    void charge(StorageSale sale, Period period) {
+    /** Adds stored files to the invoice of this month. Their line has lease and cluster 0, and otherwise is like a disk's. */
+    private List<Object> charge(StorageSale sale, Period period) {
         long nowS = clock.nowS();
-        long id = transactions.sql().nextId("charge");
-        List<Object> row =
-                new ArrayList<>(List.of(id, 0, sale.accountId(), 0, 0, Lease.DISK_MODEL, Tier.STANDARD.name()));
-        row.addAll(List.of("USAGE", period.fromS(), period.toS(), period.quantity(), sale.micros(), nowS, nowS));
-        transactions.sql().update(INSERT_CHARGE, row.toArray());
+        List<Object> row = new ArrayList<>(List.of(0, sale.accountId(), 0, 0, Lease.DISK_MODEL, Tier.STANDARD.name()));
+        row.addAll(List.of("USAGE", period.fromS(), period.toS(), period.quantity(), nowS, nowS));
         TaxEntry.Heading heading = new TaxEntry.Heading(
                 sale.accountId(),
                 PaperSeries.RENT,
@@ -251,28 +204,20 @@ public final class Statements {
                 .add(
                         new TaxEntry(heading, STORED_FILES, "GB-hour", period.quantity(), sale.micros()),
                         policy.taxRules().date(nowS));
-        if (taxMicros != 0) {
-            transactions
-                    .sql()
-                    .update(
-                            "INSERT INTO charge_tax VALUES (?, ?, ?)",
-                            id,
-                            taxMicros,
-                            sale.terms().bps());
-        }
+        row.addAll(List.of(taxMicros, taxMicros == 0 ? 0 : sale.terms().bps()));
+        return row;
     }
 
-    /** Adds a line to the buyer's bill, unless it is empty. */
-    private void charge(BillItem item, Period period, long micros) {
+    private List<Object> charge(BillItem item, Period period, long micros) {
         Document subject = item.subject();
         long unitS = subject instanceof Lease && isMetered(item.kind()) ? period.quantity() : 0;
         if (micros == 0 && unitS == 0) {
-            return;
+            return List.of();
         }
         long nowS = clock.nowS();
         long fromS = period.toS() == 0 ? nowS : period.fromS();
         long toS = period.toS() == 0 ? nowS : period.toS();
-        List<Object> row = new ArrayList<>(List.of(transactions.sql().nextId("charge"), subject.id, subject.accountId));
+        List<Object> row = new ArrayList<>(List.of(subject.id, subject.accountId));
         if (subject instanceof Lease lease) {
             transactions.changed(lease).billedMicros += micros;
             lease.billedUnitS += unitS;
@@ -281,24 +226,14 @@ public final class Statements {
         } else if (subject instanceof FirmContract contract) {
             row.addAll(List.of(contract.provider.accountId, contract.clusterId, contract.model, Tier.STANDARD.name()));
         }
-        row.addAll(List.of(
-                item.kind().name(),
-                fromS,
-                toS,
-                unitS,
-                micros,
-                nowS,
-                item.kind() == BillItem.Kind.USAGE ? fromS : nowS));
-        transactions.sql().update(INSERT_CHARGE, row.toArray());
+        long billedS = item.kind() == BillItem.Kind.USAGE ? fromS : nowS;
+        row.addAll(List.of(item.kind().name(), fromS, toS, unitS, nowS, billedS));
         Sale sale = item.sale();
         if (sale == null) {
             sale = item(subject, item.kind(), nowS, 0).sale();
             sale.addWithoutSupply(subject.accountId, micros);
         }
-        if (sale.taxMicros() != 0) {
-            transactions
-                    .sql()
-                    .update("INSERT INTO charge_tax SELECT MAX(id), ?, ? FROM charge", sale.taxMicros(), sale.maxBps());
-        }
+        row.addAll(List.of(sale.taxMicros(), sale.taxMicros() == 0 ? 0 : sale.maxBps()));
+        return row;
     }
 }

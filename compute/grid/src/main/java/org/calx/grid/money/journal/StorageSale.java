@@ -26,10 +26,10 @@ public record StorageSale(int accountId, long micros, TaxTerms terms) {
 
     /** Posts and bills it, for a period's GB-seconds. It needs a transaction. */
     public void post(GridJournal journal, Period period) {
-        journal.begin(GridEntryType.STORAGE, new DealId(GridDeals.ACCOUNT, accountId))
-                .during(period)
-                .owe(new Flow(Purpose.USAGE, accountId, Commission.PAYEE_ID, Flow.Booking.NONE), micros)
+        Posting posting = journal.begin(GridEntryType.STORAGE, new DealId(GridDeals.ACCOUNT, accountId));
+        posting.storageSale = this;
+        posting.during(period)
+                .owe(new Flow(Purpose.USAGE, accountId, Commission.PAYEE_ID, Flow.Booking.VENUE_SALE), micros)
                 .post();
-        journal.statements().charge(this, period);
     }
 }

@@ -41,7 +41,17 @@ public record JournalStore(Transaction sql) {
 
     /** Returns whether the service has posted no entry yet. */
     public boolean isEmpty() {
-        return sql.number("SELECT MAX(id) FROM calx_entry") == 0;
+        return lastId() == 0;
+    }
+
+    /** Returns the id of the latest entry; 0 if there is none. */
+    public long lastId() {
+        return sql.number("SELECT MAX(id) FROM calx_entry");
+    }
+
+    /** Returns the legs of an entry. */
+    public List<Leg> legs(long entryId) {
+        return sql.query("SELECT * FROM calx_leg WHERE entry = ? ORDER BY line", JournalStore::readLeg, entryId);
     }
 
     /** Returns the next entries of all deals after an id, oldest first. */
@@ -239,7 +249,7 @@ public record JournalStore(Transaction sql) {
                 row.getString("type"),
                 new Period(row.getLong("from_s"), row.getLong("to_s"), row.getLong("quantity")),
                 Currency.valueOf(row.getString("currency")),
-                sql.query("SELECT * FROM calx_leg WHERE entry = ? ORDER BY line", JournalStore::readLeg, id));
+                legs(id));
         return new PostedEntry(id, row.getLong("time_s"), entry);
     }
 
