@@ -157,11 +157,12 @@ class SelfAuditTest implements Deals, DealHooks {
     }
 
     @Test
-    void bookingADocumentsFigureAdjustsTheJournalAndThenTheExchange() {
+    void aFigureThatTheJournalCannotRestoreIsAdjustedOpenlyAndThenAtTheExchange() {
         begin(Engine.SQLITE);
         for (long micros : List.of(60L, 130L)) {
             documents.put(LEASE, micros);
             assertThat(recovery.auditAll()).hasSize(1);
+            assertThat(service.items().getFirst().book().orElseThrow()).contains("rent", "changes the journal");
 
             service.decide(ItemDecision.BOOK);
             assertThat(service.items()).extracting(OpenItemView::deal).containsExactly("account 1");

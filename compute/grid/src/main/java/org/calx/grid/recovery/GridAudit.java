@@ -41,6 +41,12 @@ record GridAudit(DealHolds holds, List<Table<?>> tables, CardCredit cardCredit) 
     }
 
     @Override
+    public Optional<Runnable> restorer(
+            Transaction sql, DealId deal, String pocket, Map<Integer, Long> microsByAccount) {
+        return holds.restorer(deal, pocket, microsByAccount);
+    }
+
+    @Override
     public boolean matchesStore(Transaction sql, DealId document) {
         return tableOf(document).map(table -> table.audit(document.number())).orElse(true);
     }

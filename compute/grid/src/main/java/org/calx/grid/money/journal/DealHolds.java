@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -44,6 +45,28 @@ public record DealHolds(
                 .flatMap(document -> Held.allOf(document).stream())
                 .filter(held -> held.balanceMicros() != 0)
                 .collect(Collectors.toMap(held -> held.pocket().name(), Held::balanceMicros, Long::sum, TreeMap::new));
+    }
+
+    /** Returns what sets a pocket of an open deal to the journal's balances. A closed deal would never release the cash. */
+    public Optional<Runnable> restorer(DealId deal, String pocket, Map<Integer, Long> microsByAccount) {
+        List<Held> named = documents(deal)
+                .filter(Document::isOpen)
+                .flatMap(document -> Held.allOf(document).stream())
+                .filter(held -> held.pocket().name().equals(pocket))
+                .toList();
+        // A single figure includes card money, which the journal has under the card account.
+        long totalMicros =
+                microsByAccount.values().stream().mapToLong(Long::longValue).sum();
+        Map<Integer, Long> dueMicros =
+                named.size() == 1 ? Map.of(named.getFirst().accountId(), totalMicros) : microsByAccount;
+        Set<Integer> owners = named.stream().map(Held::accountId).collect(Collectors.toSet());
+        if (named.isEmpty() || owners.size() < named.size() || !owners.containsAll(dueMicros.keySet())) {
+            return Optional.empty();
+        }
+        return Optional.of(() -> named.forEach(held -> {
+            held.documents().forEach(transactions::changed);
+            held.add(dueMicros.getOrDefault(held.accountId(), 0L) - held.balanceMicros());
+        }));
     }
 
     /** Returns an account's first pocket with enough cash among the deals that a payment's reference can stand for. */

@@ -18,8 +18,8 @@ import org.calx.service.money.journal.Period;
 import org.calx.service.money.journal.Pocket;
 
 /**
- * One pocket of held cash, with the field of its document that shows the balance. Only a {@link Posting} changes these fields, so they
- * follow from the journal.
+ * One pocket of held cash, with the field of its document that shows the balance. Only a {@link Posting} and the audit's repair change these
+ * fields, so they follow from the journal.
  */
 public final class Held {
     private static final String RENT = "rent";

@@ -22,8 +22,9 @@ import org.calx.support.Money;
  */
 record DealCheck(
         Transaction sql, Deals deals, DealId deal, List<Balance> counted, Map<String, Long> countedDebtsMicros) {
-    private static final String BOOKING =
-            "the deal's own figures stand, and its journal and the store are adjusted to them";
+    private static final String RESTORING = "the journal stands, and the deal's record and balances are written again";
+    private static final String ADJUSTING =
+            "the journal cannot restore the record of the pocket %s, so an adjustment entry changes the journal to match it";
 
     /** Returns what is wrong with the deal. Its data stays the same while correct entries are added. */
     Optional<Difference> difference() {
@@ -53,8 +54,12 @@ record DealCheck(
             return Optional.empty();
         }
 
+        List<String> adjusted = excessMicros.keySet().stream()
+                .filter(name -> restorer(name).isEmpty())
+                .toList();
+        String booking = adjusted.isEmpty() ? RESTORING : ADJUSTING.formatted(String.join(" and ", adjusted));
         boolean canBook = wrongDebtsMicros.isEmpty()
-                && excessMicros.keySet().stream().allMatch(name -> named(name).size() == 1)
+                && adjusted.stream().allMatch(name -> named(name).size() == 1)
                 && overdrawn.stream()
                         .allMatch(balance -> balance.micros()
                                         + excessMicros.getOrDefault(
@@ -66,7 +71,7 @@ record DealCheck(
                 .sorted()
                 .toArray(Integer[]::new);
         return Optional.of(Difference.of(Recovery.AUDIT, deal.toString(), String.join("; ", findings), accounts)
-                .withRemedies(canBook ? BOOKING : null, null)
+                .withRemedies(canBook ? booking : null, null)
                 .withData(List.of(
                         matchesStore,
                         followsEntries,
@@ -75,19 +80,32 @@ record DealCheck(
                         wrongDebtsMicros)));
     }
 
-    /** Makes store, balances and journal agree with the deal's own figures. It moves no cash at the exchange. */
+    /** Does what the difference has offered. It moves no cash at the exchange. */
     void book(long nowS) {
-        JournalStore store = new JournalStore(sql);
         deals.overwriteStored(sql, deal);
-        store.replaceBalances(deal, counted);
-        excessMicros().forEach((name, micros) -> {
-            Balance balance = named(name).getFirst();
-            Pocket cash = Pocket.cash(balance.pocket().accountId());
-            Leg leg = micros > 0
-                    ? new Leg(Entry.ADJUSTMENT, cash, balance.pocket(), micros)
-                    : new Leg(Entry.ADJUSTMENT, balance.pocket(), cash, -micros);
-            store.append(new Entry(deal, Entry.ADJUSTMENT, Period.NONE, balance.currency(), List.of(leg)), nowS);
-        });
+        new JournalStore(sql).replaceBalances(deal, counted);
+        excessMicros().forEach((name, micros) -> restorer(name)
+                .ifPresentOrElse(Runnable::run, () -> adjust(name, micros, nowS)));
+    }
+
+    /** No record can take the balance of an overdrawn pocket. */
+    private Optional<Runnable> restorer(String name) {
+        Map<Integer, Long> microsByAccount = new TreeMap<>();
+        named(name)
+                .forEach(balance -> microsByAccount.merge(balance.pocket().accountId(), balance.micros(), Long::sum));
+        microsByAccount.values().removeIf(micros -> micros == 0);
+        boolean isOverdrawn = named(name).stream().anyMatch(balance -> balance.micros() < 0);
+        return isOverdrawn ? Optional.empty() : deals.restorer(sql, deal, name, microsByAccount);
+    }
+
+    private void adjust(String name, long micros, long nowS) {
+        Balance balance = named(name).getFirst();
+        Pocket cash = Pocket.cash(balance.pocket().accountId());
+        Leg leg = micros > 0
+                ? new Leg(Entry.ADJUSTMENT, cash, balance.pocket(), micros)
+                : new Leg(Entry.ADJUSTMENT, balance.pocket(), cash, -micros);
+        new JournalStore(sql)
+                .append(new Entry(deal, Entry.ADJUSTMENT, Period.NONE, balance.currency(), List.of(leg)), nowS);
     }
 
     /** Returns how much more the documents hold than the entries, for each name of a pocket in which they differ. */

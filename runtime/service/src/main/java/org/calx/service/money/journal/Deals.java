@@ -2,6 +2,7 @@ package org.calx.service.money.journal;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.calx.service.store.Transaction;
 
@@ -16,6 +17,12 @@ public interface Deals {
      * @return micros by the name of the pocket, summed over accounts and currencies; empty for a deal that the service does not have
      */
     Map<String, Long> heldMicros(Transaction sql, DealId deal);
+
+    /** Returns what sets a pocket in a deal's documents to the journal's balances, none of which is 0; empty if they cannot take those. */
+    default Optional<Runnable> restorer(
+            Transaction sql, DealId deal, String pocket, Map<Integer, Long> microsByAccount) {
+        return Optional.empty();
+    }
 
     /** Returns the micros that a deal's own documents say are owed, by the name of the debt. Only the named debts are audited. */
     default Map<String, Long> owedMicros(Transaction sql, DealId deal) {
