@@ -8,6 +8,7 @@ import static org.calx.finance.Venue.INVESTOR;
 import static org.calx.finance.Venue.LENDER;
 
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.finance.credit.Facility;
@@ -18,6 +19,8 @@ import org.calx.finance.state.Books;
 import org.calx.finance.state.Money;
 import org.calx.finance.state.Pot;
 import org.calx.model.Currency;
+import org.calx.service.method.ApiJson;
+import org.calx.service.method.Caller;
 import org.calx.service.money.journal.DealId;
 import org.calx.service.money.journal.Entry;
 import org.calx.service.money.journal.JournalStore;
@@ -100,6 +103,24 @@ class DealJournalsTest extends VenueTestBase {
         audit();
         venue.act(BORROWER, "draw", "'id': 1, 'amount': 100");
         assertThat(venue.gain(BORROWER)).isEqualByComparingTo("100");
+    }
+
+    @Test
+    void bookingRestoresAPotFromTheJournal() {
+        venue.enrol(1);
+        venue.act(BORROWER, "request_loan", Venue.terms(""));
+        venue.act(LENDER, "fund_loan", "'id': 1");
+        List<String> entries = lines(new DealId("loan", 1));
+        changeUndrawn(-7);
+        assertThat(venue.finance.runtime.recovery().auditAll()).hasSize(1);
+
+        venue.finance.api.call(
+                "private/finance.decide_open_item",
+                Caller.operator(1, "operator"),
+                ApiJson.MAPPER.valueToTree(Map.of("item_id", 1, "decision", "book")));
+
+        assertThat(venue.finance.runtime.recovery().auditAll()).isEmpty();
+        assertThat(lines(new DealId("loan", 1))).isNotEmpty().isEqualTo(entries);
     }
 
     @Test

@@ -4,10 +4,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.calx.annotation.Internal;
 import org.calx.service.money.journal.DealId;
 import org.calx.service.money.journal.Pocket;
 
-/** The balances of one pocket of a deal, by account. A document stores them, and only a {@link Posting} changes them. */
+/** The balances of one pocket of a deal, by account. A document stores them, and only a {@link Posting} or the audit changes them. */
 public abstract class HeldCash {
     /** The pocket that takes an accepted hold, until the same transaction has used or returned it. */
     public static final String INCOMING = "incoming";
@@ -34,6 +35,13 @@ public abstract class HeldCash {
         Map<Pocket, Long> balances = new LinkedHashMap<>();
         microsByAccount().forEach((accountId, micros) -> balances.put(pocket(accountId), micros));
         return balances;
+    }
+
+    /** Takes the journal's balances, to repair a difference that the audit has found. */
+    @Internal
+    public final void restore(Map<Integer, Long> journalMicros) {
+        microsByAccount().clear();
+        microsByAccount().putAll(journalMicros);
     }
 
     final Pocket pocket(int accountId) {

@@ -18,10 +18,12 @@ import org.calx.finance.fund.Funds;
 import org.calx.finance.fx.FxDeal;
 import org.calx.finance.fx.FxDesk;
 import org.calx.finance.fx.FxQuote;
+import org.calx.finance.money.HeldCash.Place;
 import org.calx.finance.money.Posting;
 import org.calx.finance.pool.Pool;
 import org.calx.finance.state.Books;
 import org.calx.finance.state.Document;
+import org.calx.finance.state.Pot;
 import org.calx.finance.units.Offer;
 import org.calx.finance.units.UnitBid;
 import org.calx.finance.units.lending.UnitLoan;
@@ -74,12 +76,23 @@ public record DealDocuments(Books books) {
 
     /** Returns the micros in each of a deal's pots, by the name of its pocket. */
     Map<String, Long> heldMicros(DealId deal) {
-        Stream<? extends Document> holders =
-                Fund.ORDER.equals(deal.kind()) ? books.open(Fund.class).stream() : find(deal).stream();
-        return holders.flatMap(holder -> holder.pots().entrySet().stream())
+        return holdersOf(deal)
+                .flatMap(holder -> holder.pots().entrySet().stream())
                 .filter(pot -> pot.getKey().deal().equals(deal))
                 .collect(Collectors.toMap(
                         pot -> pot.getKey().name(), pot -> pot.getValue().micros()));
+    }
+
+    /** Returns a pot of an open deal. A closed deal would never release its cash. */
+    Optional<Pot> openPot(Place place) {
+        return holdersOf(place.deal())
+                .filter(Document::isOpen)
+                .flatMap(holder -> Stream.ofNullable(holder.pots().get(place)))
+                .findFirst();
+    }
+
+    private Stream<? extends Document> holdersOf(DealId deal) {
+        return Fund.ORDER.equals(deal.kind()) ? books.open(Fund.class).stream() : find(deal).stream();
     }
 
     /** Returns all that may hold cash. A quote that has ended still holds that of its pending deals. */
