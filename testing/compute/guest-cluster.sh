@@ -6,14 +6,16 @@ export CALX_GUEST_ROOT
 [ "${1:-}" = inside ] || exec unshare --net --mount "$0" inside
 # The job makes more files than its file server can keep open.
 ulimit -n 3000
-# The first guests boot although the host's /dev/shm could not hold their memory.
-mount -t tmpfs -o size=4m small /dev/shm || exit
 servers=2 serve_options=(--vm --allow-emulation)
 # shellcheck source=testing/compute/cluster-rig.sh
 . "$(dirname "$0")/cluster-rig.sh"
+start_venue
+connect_servers
+# The first guests boot although the host's /dev/shm could not hold their memory.
+mount -t tmpfs -o size=4m small /dev/shm
+for server in 1 2; do serve $server; done
 umount --lazy /dev/shm
 
-start_venue
 join --key cluster.key --token "$(as_seller api private/grid.create_join_token | jq -r .token)" >join.log 2>&1
 start agent "$root/calx" provider run --dir agent --vacate
 await slowly holds public/grid.get_prices 'map(.available) | add == 2'

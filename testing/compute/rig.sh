@@ -19,7 +19,7 @@ cd "$dir"
 stop() {
   status=$?
   set +e
-  [ $status = 0 ] || tail -n 15 "$dir"/{venue,join,agent,run,job,await}.log >&2
+  [ $status = 0 ] || tail -n 15 "$dir"/{venue,join,agent*,server*,run,job,await}.log >&2
   for pid in "${daemons[@]}"; do kill "$pid" && wait "$pid"; done 2>/dev/null
   cd / && rm -rf --one-file-system "$dir"
   exit $status

@@ -1,5 +1,5 @@
 #!/bin/bash
-# Three servers join as one cluster. torchrun trains on two of them, loses the first, and goes on with the third.
+# Three servers join as one cluster with `serve` and `join --servers`. torchrun trains on two of them, loses the first, and goes on with the third.
 #
 # The venue and each server have a network namespace of their own. Needs root, and micromamba, which fetches PyTorch once.
 torch=/var/cache/calx-tests/torch
@@ -13,13 +13,14 @@ servers=3 serve_options=()
 # shellcheck source=testing/compute/cluster-rig.sh
 . "$(dirname "$0")/cluster-rig.sh"
 
+start_venue
+connect_servers
+for server in 1 2 3; do serve $server; done
 openssl genpkey -algorithm ed25519 -out other.key
 join --token none --key other.key >join.log 2>&1 && exit 1
 grep 'another key' join.log
 
-start_venue
 join --key cluster.key --token "$(as_seller api private/grid.create_join_token | jq -r .token)" >join.log 2>&1
-measured=$(sed -n 's/^measured between the servers: //p' join.log)
 # The servers share this machine's cores, so each can prove only a small part of the speed that it has measured alone.
 for grade in server?/grade.json; do
   jq 'with_entries(select(.key | test("^(tflops|memory)")).value /= 50)' "$grade" >lower.json
@@ -27,8 +28,8 @@ for grade in server?/grade.json; do
 done
 start agent "$root/calx" provider run --dir agent --vacate
 await slowly holds public/grid.get_prices 'map(.available) | add == 3'
-holds public/grid.get_prices "all(.interconnect == \"$measured\")"
-say "the offer states $measured"
+await slowly holds public/grid.get_prices 'all(.interconnect | test("^tcp .* Gbit/s"))'
+say "the offer states the measured network"
 
 mkdir src && cp "$root/testing/compute/cluster-train.py.txt" src/train.py
 cat >train.yaml <<'END'
@@ -47,7 +48,7 @@ await_line 'step 20 has the weights 2.97 -1.98'
 await slowly job_is .outputs
 say "it has trained on two servers, and has a checkpoint"
 
-leases() { compgen -G "server$1/lease-*.json"; }
+leases() { compgen -G "server$1/leases/[0-9]*"; }
 first=$(leases '?' | sort | sed -n '1s/server\(.\).*/\1/p')
 ip link set "cable$first" down
 await_line 'rank 0 of 2 starts at step 20'

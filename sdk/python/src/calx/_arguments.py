@@ -114,6 +114,8 @@ def build(program: str) -> tuple[argparse.ArgumentParser, dict[str, argparse.Arg
         if name in ("ssh", "ssh-config", "forward", "cp", "tunnel"):
             command.add_argument("--identity", "-i", help="your private SSH key")
             command.add_argument("--job", type=int, help="one of the lease's jobs")
+        if name in ("ssh", "tunnel"):
+            command.add_argument("--rank", type=int, help="one of the lease's servers")
         return command.add_argument
 
     login = commands.add_parser("login", description="log in by confirming a code in the browser").add_argument

@@ -161,7 +161,7 @@ def _call(client: Client, options: argparse.Namespace) -> int:
         case "outputs":
             return _outputs(jobs, options)
         case "tunnel":
-            Ssh(options.url, options.lease, options.identity, options.job).connect(client)
+            Ssh(options.url, options.lease, options.identity, options.job, options.rank).connect(client)
         case "forward" | "urls" | "serve" | "services":
             return serving.call(client, options, _say, lambda what: _confirm(options, what))
         case "prices" if not options.prints_json:

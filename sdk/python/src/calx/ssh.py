@@ -25,10 +25,18 @@ from calx.tunnel import TunnelLink, read_ahead
 class Ssh:
     """The command lines that reach a lease, or an instance by its name. They need a stored login or an exported key."""
 
-    def __init__(self, url: str, lease_id: int | str, identity: str | None = None, job_id: int | None = None) -> None:
+    def __init__(
+        self,
+        url: str,
+        lease_id: int | str,
+        identity: str | None = None,
+        job_id: int | None = None,
+        rank: int | None = None,
+    ) -> None:
         self._url = url.rstrip("/")
         self._lease_id = lease_id
         self._job_id = job_id
+        self._rank = rank
         self._key = _ssh_files.identity(identity)
         self.host = f"calx-{lease_id}" if job_id is None else f"calx-{lease_id}-{job_id}"
 
@@ -55,6 +63,7 @@ class Ssh:
         words += ["-m", "calx.compute", "tunnel", str(self._lease_id)]
         words += ["--url", self._url, "--identity", str(self._key)]
         words += [] if self._job_id is None else ["--job", str(self._job_id)]
+        words += [] if self._rank is None else ["--rank", str(self._rank)]
         return _ssh_files.quote_command(words)
 
     def _options(self) -> list[str]:
@@ -74,9 +83,9 @@ class Ssh:
         target = self._lease_id
         lease_id = target if isinstance(target, int) else Instances(client).running_lease(target)
         if self._job_id is None:
-            request = grid.open_ssh(lease_id=lease_id, public_key=public_key)
+            request = grid.open_ssh(lease_id=lease_id, public_key=public_key, rank=self._rank)
         else:
-            request = grid.open_job_ssh(lease_id=lease_id, job_id=self._job_id, public_key=public_key)
+            request = grid.open_job_ssh(lease_id=lease_id, job_id=self._job_id, public_key=public_key, rank=self._rank)
         ticket = client.send(request)["ticket"]
         try:
             stream = open_stream(self._url, ticket, client.send(grid.get_relay())["port"], ssl)
@@ -178,7 +187,7 @@ def lease_of(paths: Sequence[str]) -> int:
 def run_openssh(options: argparse.Namespace, rest: list[str]) -> int:
     """Runs the command `ssh`, `ssh-config` or `cp`, and returns its exit code."""
     target = target_of(options.paths) if options.command == "cp" else options.lease
-    ssh = Ssh(options.url, target, options.identity, options.job)
+    ssh = Ssh(options.url, target, options.identity, options.job, vars(options).get("rank"))
     match options.command:
         case "ssh-config" if vars(options).get("write"):
             section = ssh.config()

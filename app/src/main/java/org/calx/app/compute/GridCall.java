@@ -133,8 +133,8 @@ abstract class GridCall implements Callable<Integer> {
     }
 
     /** Joins standard input and output to a lease's SSH server. */
-    void connect(SshCommands ssh, Optional<Long> jobId) {
-        ssh.connect(rpc, data, venue(), jobId, System.in, System.out);
+    void connect(SshCommands ssh, Optional<Long> jobId, Optional<Integer> rank) {
+        ssh.connect(rpc, data, venue(), ssh.ticket(rpc, jobId, rank), System.in, System.out);
     }
 
     Rpc rpc() {

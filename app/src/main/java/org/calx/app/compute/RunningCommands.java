@@ -157,6 +157,10 @@ final class RunningCommands {
             return Optional.ofNullable(job);
         }
 
+        Optional<Integer> rank() {
+            return Optional.empty();
+        }
+
         /** A lease's number, or an instance's name. */
         abstract String target();
 
@@ -178,6 +182,7 @@ final class RunningCommands {
             List<String> proxy = new ArrayList<>(
                     List.of(calx, "compute", "tunnel", target, "--url", venue(), "--identity", key.toString()));
             job().ifPresent(id -> proxy.addAll(List.of("--job", id.toString())));
+            rank().ifPresent(rank -> proxy.addAll(List.of("--rank", rank.toString())));
             return new SshCommands(leaseId, key, proxy);
         }
 
@@ -199,7 +204,7 @@ final class RunningCommands {
     @Command(
             name = "ssh",
             description = "Log in with OpenSSH to an instance, or to a lease: into its job, if one runs.")
-    static final class SshCommand extends LeaseSshCall {
+    static final class SshCommand extends RankSshCall {
         @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "After --, options of ssh and a command.")
         private List<String> arguments = new ArrayList<>();
 
@@ -265,10 +270,21 @@ final class RunningCommands {
     @Command(
             name = "tunnel",
             description = "Join standard input and output to a lease's SSH server, as ssh's ProxyCommand.")
-    static final class TunnelCommand extends LeaseSshCall {
+    static final class TunnelCommand extends RankSshCall {
         @Override
         void run() {
-            connect(ssh(), job());
+            connect(ssh(), job(), rank());
+        }
+    }
+
+    /** One that can choose among the lease's nodes. */
+    abstract static class RankSshCall extends LeaseSshCall {
+        @Option(names = "--rank", paramLabel = "N", description = "One of the lease's servers (default: 0).")
+        private Integer rank;
+
+        @Override
+        Optional<Integer> rank() {
+            return Optional.ofNullable(rank);
         }
     }
 

@@ -1,7 +1,7 @@
 package org.calx.app.provider;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.calx.app.ExitCode;
@@ -9,12 +9,16 @@ import org.calx.app.UserError;
 import org.calx.app.internal.address.VenueUrl;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.provider.agent.Provider;
+import org.calx.provider.agent.ServerSetup;
 import org.calx.provider.agent.Site;
-import org.calx.provider.engine.local.LocalEngine;
-import org.calx.provider.internal.cluster.ClusterSettings;
+import org.calx.provider.internal.network.ServerAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.Spec;
 
 /** {@code calx provider join}. */
 @Command(name = "join", description = "Register your machines at a venue. Its buyers' commands will run on them.")
@@ -47,7 +51,7 @@ public final class JoinCommand implements Callable<Integer> {
     @Option(
             names = "--token",
             required = true,
-            description = "From calx provider token create, or from the page. It works once.")
+            description = "From calx provider token create, or from the page. It joins one cluster.")
     private String token;
 
     @Option(
@@ -72,6 +76,38 @@ public final class JoinCommand implements Callable<Integer> {
     private boolean simulated;
 
     @Option(
+            names = "--cluster",
+            paramLabel = "NAME",
+            description = "Join as one server of your cluster of this name, so that jobs can span its servers.")
+    private String cluster;
+
+    @Option(
+            names = "--network",
+            paramLabel = "CIDR",
+            defaultValue = "0.0.0.0/0",
+            description = "With --cluster: the servers' private network, if this machine is in several.")
+    private String network;
+
+    @Option(
+            names = "--port",
+            defaultValue = "7400",
+            description = "With --cluster: the TCP and UDP port between the servers. Default: ${DEFAULT-VALUE}.")
+    private int port;
+
+    @Mixin
+    private RdmaOptions rdma;
+
+    @Option(
+            names = "--hosts",
+            split = ",",
+            paramLabel = "HOST",
+            description = "With --cluster: install, join and start these machines over SSH instead of this one.")
+    private List<String> hosts;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
             names = "--servers",
             split = ",",
             paramLabel = "ADDRESS:PORT",
@@ -84,12 +120,60 @@ public final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         boolean priced = price.isGiven();
-        boolean isHead = options.with(provider -> Files.exists(ClusterSettings.file(provider.folder())));
-        if (isHead || servers != null || key != null) {
-            connectServers();
+        checkClusterOptions();
+        if (hosts != null) {
+            joinHosts();
+            return ExitCode.OK;
         }
+        ServerSetup setup = options.with(provider -> new ServerSetup(provider.tools(), provider.folder()));
+        if (cluster != null) {
+            name = cluster;
+            options.with(provider -> {
+                setup.setAddress(ServerAddress.find(network) + ":" + port);
+                rdma.save(provider);
+                return null;
+            });
+        } else if (setup.isHead() || servers != null || key != null) {
+            connectServers();
+        } else {
+            setup.clearAddress();
+        }
+        return join(priced, setup.isHead());
+    }
+
+    private void checkClusterOptions() {
+        ParseResult given = spec.commandLine().getParseResult();
+        List<String> wrong = cluster == null
+                ? List.of("--hosts", "--network", "--port", "--rdma", "--roce")
+                : List.of("--name", "--interconnect", "--servers", "--key", "--engine", "--telemetry");
+        wrong.stream().filter(given::hasMatchedOption).findFirst().ifPresent(option -> {
+            throw new UserError(
+                    ExitCode.USAGE, option + (cluster == null ? " needs" : " does not go with") + " --cluster");
+        });
+        if (hosts != null && given.hasMatchedOption("--dir")) {
+            throw new UserError(ExitCode.USAGE, "--hosts joins in the folder of the systemd unit; leave out --dir");
+        }
+    }
+
+    /** The hosts have no terminal, so the question about internet access is asked here. */
+    private void joinHosts() {
+        List<String> words = new ArrayList<>();
+        for (OptionSpec option : spec.commandLine().getParseResult().matchedOptionsSet()) {
+            String word = option.longestName();
+            if (!word.matches("--(hosts|(no-)?outbound)")) {
+                words.add(
+                        option.arity().max() == 0
+                                ? word
+                                : word + "=" + String.join(",", option.originalStringValues()));
+            }
+        }
+        words.add(options.with(provider -> outbound.choose(provider, site.site())) ? "--outbound" : "--no-outbound");
+        new RemoteJoin(VenueUrl.of(url).split(",")[0], words).run(hosts);
+    }
+
+    private int join(boolean priced, boolean isHead) {
         boolean hasOutbound = options.with(provider -> outbound.choose(provider, site.site()));
-        if (hasOutbound) {
+        if (hasOutbound && !isHead) {
             options.with(provider -> site.site().outboundProblem(provider.tools(), provider.folder()))
                     .ifPresent(problem -> {
                         throw new UserError(ExitCode.UNAVAILABLE, problem + ", or pass --no-outbound");
@@ -110,8 +194,8 @@ public final class JoinCommand implements Callable<Integer> {
         done.rejected().forEach(node -> System.err.println("not offered: " + node.name() + ": " + node.reason()));
         options.with(Provider::unprovenFeatures)
                 .forEach((feature, reason) -> System.err.println("not offered: " + feature + ": " + reason));
-        String network = options.with(provider -> OutboundOption.save(provider, hasOutbound));
-        System.out.println(network);
+        String access = options.with(provider -> OutboundOption.save(provider, hasOutbound));
+        System.out.println(access);
         if (priced) {
             done.nodes().stream()
                     .map(NodeSpec::model)
@@ -119,11 +203,10 @@ public final class JoinCommand implements Callable<Integer> {
                     .forEach(model -> System.out.println(
                             PriceOptions.describe(options.with(provider -> provider.setPrice(price.of(model))))));
         }
+        String own = options.with(provider -> new ServerAddress(provider.folder()).node());
         if (done.nodes().stream()
-                .anyMatch(node ->
-                        LocalEngine.NODE.equals(node.name()) && !node.uuids().isEmpty())) {
-            options.with(provider -> provider.attest(LocalEngine.NODE))
-                    .forEach(check -> System.out.println(check.toText()));
+                .anyMatch(node -> own.equals(node.name()) && !node.uuids().isEmpty())) {
+            options.with(provider -> provider.attest(own)).forEach(check -> System.out.println(check.toText()));
         }
         System.out.println("next: " + (priced ? "" : "calx provider price, then ") + "calx provider run");
         return done.nodes().isEmpty() ? ExitCode.FAILED : ExitCode.OK;
@@ -139,6 +222,5 @@ public final class JoinCommand implements Callable<Integer> {
                     "--servers measures the machines; leave out --interconnect, --engine, --cores and --telemetry");
         }
         interconnect = options.with(provider -> provider.connectServers(servers, key.toAbsolutePath()));
-        System.out.println("measured between the servers: " + interconnect);
     }
 }

@@ -21,6 +21,7 @@ import org.calx.grid.protocol.internal.GpuHealth.GpuRecovery;
 import org.calx.grid.protocol.internal.GpuHealth.GpuStatus;
 import org.calx.provider.Check;
 import org.calx.provider.agent.Provider;
+import org.calx.provider.internal.network.ServerAddress;
 import org.calx.service.method.ApiJson;
 import org.calx.table.TimeForm;
 import picocli.CommandLine.Command;
@@ -165,7 +166,8 @@ final class OfferCommands {
 
         @Override
         public Integer call() {
-            List<Check> checks = options.with(provider -> provider.attest(node));
+            List<Check> checks = options.with(provider -> provider.attest(
+                    ServerAddress.ALONE.equals(node) ? new ServerAddress(provider.folder()).node() : node));
             if (checks.isEmpty()) {
                 throw new UserError(
                         ExitCode.UNAVAILABLE,

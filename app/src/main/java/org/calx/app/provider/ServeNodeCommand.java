@@ -1,18 +1,15 @@
 package org.calx.app.provider;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import org.calx.app.ExitCode;
+import org.calx.app.Logging;
 import org.calx.app.UserError;
-import org.calx.provider.internal.network.RdmaAdapters;
-import org.calx.provider.internal.network.VerbsLibraries;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx provider serve}. */
-@Command(name = "serve", description = "Run this machine as one server of a cluster, which joins with --servers.")
+@Command(name = "serve", description = "Run the agent of a server that join --servers invites. Prefer join --cluster.")
 final class ServeNodeCommand implements Runnable {
     @Mixin
     private ProviderOptions options;
@@ -37,33 +34,20 @@ final class ServeNodeCommand implements Runnable {
     @Option(names = "--cores", paramLabel = "N", description = "Sell this many cores instead of the GPUs.")
     private int cores;
 
-    @Option(names = "--roce", description = "Give jobs on whole servers the RoCE adapters too.")
-    private boolean hasRoce;
-
-    @Option(
-            names = "--rdma",
-            split = ",",
-            paramLabel = "ADAPTER",
-            description = "The only RDMA adapters that jobs get, such as mlx5_0,mlx5_1. Default: all for InfiniBand.")
-    private List<String> adapters = new ArrayList<>();
+    @Mixin
+    private RdmaOptions rdma;
 
     @Mixin
     private VmOption vm;
 
     @Override
     public void run() {
+        Logging.asServer();
         if (cores < 0) {
             throw new UserError(ExitCode.USAGE, "--cores must be positive");
         }
-        if (hasRoce && !adapters.isEmpty()) {
-            throw new UserError(ExitCode.USAGE, "--rdma names RoCE adapters too; leave out --roce");
-        }
-        if (!adapters.isEmpty() && !VerbsLibraries.areIn(Path.of("/"))) {
-            throw new UserError(
-                    ExitCode.UNAVAILABLE, "--rdma needs the libraries for verbs; install ibverbs-providers");
-        }
         options.with(provider -> {
-            new RdmaAdapters(provider.tools(), provider.folder()).name(adapters);
+            rdma.save(provider);
             gradeImage
                     .applyTo(provider)
                     .serve(
@@ -71,7 +55,7 @@ final class ServeNodeCommand implements Runnable {
                             address,
                             key.toAbsolutePath(),
                             vm.mode().orElse(null),
-                            hasRoce,
+                            rdma.hasRoce(),
                             () -> System.out.println("serving at " + address));
             return null;
         });

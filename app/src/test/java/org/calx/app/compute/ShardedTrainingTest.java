@@ -23,9 +23,9 @@ class ShardedTrainingTest {
         Tools tools = new Tools(System.getenv(), Duration.ofMinutes(30));
         assumeTrue(
                 Machine.isRoot()
-                        && Stream.of("micromamba", "ip", "jq", "slirp4netns")
+                        && Stream.of("micromamba", "ip", "jq", "slirp4netns", "socat")
                                 .allMatch(program -> tools.find(program).isPresent()),
-                "needs root, micromamba, and: apt-get install iproute2 jq slirp4netns");
+                "needs root, micromamba, and: apt-get install iproute2 jq slirp4netns socat");
 
         Tools.Result result = tools.attempt(
                 List.of(Launcher.root()
@@ -34,6 +34,12 @@ class ShardedTrainingTest {
                 "");
 
         assertThat(result.status()).as("%s%s", result.text(), result.errors()).isZero();
-        assertThat(result.text()).contains("a third server has joined", "an unbroken run", "has left");
+        assertThat(result.text())
+                .contains(
+                        "served an instance",
+                        "takes a login",
+                        "a third server has joined",
+                        "an unbroken run",
+                        "has left");
     }
 }

@@ -7,9 +7,15 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.List;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 
 /** The networks that nothing of a buyer's may reach: those that are not public, this machine's, and the provider's others. */
 public final class Networks {
+    /** Matches an IPv4 address, or a network as CIDR. */
+    @Internal
+    public static final String IPV4_PATTERN =
+            "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)(/(3[0-2]|[12]?\\d))?";
+
     /** The last is Azure's address for its machines' agents. */
     private static final List<String> NOT_PUBLIC = List.of(
             "0.0.0.0/8",
@@ -61,7 +67,9 @@ public final class Networks {
                 + prefix;
     }
 
-    private static boolean contains(String network, InetAddress address) {
+    /** Whether a network has an address. */
+    @Internal
+    public static boolean contains(String network, InetAddress address) {
         String[] parts = network.split("/");
         byte[] first = InetAddress.ofLiteral(parts[0]).getAddress();
         int hostBits = parts.length == 1 ? 0 : first.length * Byte.SIZE - Integer.parseInt(parts[1]);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.api.Tasks.OpenJobSsh;
@@ -115,7 +116,7 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
 
     /** Joins two streams to the lease's SSH server until that ends. @throws UserError if it does not end as usual */
     public void connect(Rpc rpc, DataLink data, InputStream in, OutputStream out) {
-        join(new Tunnel(data, ticket(rpc, Optional.empty())), in, out);
+        join(new Tunnel(data, ticket(rpc, Optional.empty(), Optional.empty())), in, out);
     }
 
     /** The same through the relay of the venue at this URL. If the venue or the provider has none, it goes through the gateway. */
@@ -126,7 +127,12 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
     /** The same to a given job of the lease; if that is empty, to its oldest. */
     public void connect(
             Rpc rpc, DataLink data, String venueUrl, Optional<Long> jobId, InputStream in, OutputStream out) {
-        String ticket = ticket(rpc, jobId);
+        connect(rpc, data, venueUrl, ticket(rpc, jobId, Optional.empty()), in, out);
+    }
+
+    /** The same with a {@link #ticket}. */
+    @Internal
+    public void connect(Rpc rpc, DataLink data, String venueUrl, String ticket, InputStream in, OutputStream out) {
         try (RelayStream stream = new RelayDialer(venueUrl)
                 .open(
                         RelayProtocol.STREAM_PATH,
@@ -146,16 +152,18 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
         }
     }
 
-    private String ticket(Rpc rpc, Optional<Long> jobId) {
+    /** Opens a connection to a job and a rank of the lease; by default to the oldest, and to rank 0. */
+    @Internal
+    public String ticket(Rpc rpc, Optional<Long> jobId, Optional<Integer> rank) {
         String publicKey;
         try {
             publicKey = Files.readString(Path.of(identity + ".pub"));
         } catch (IOException e) {
             throw new UserError(ExitCode.FAILED, "cannot read " + identity + ".pub", e);
         }
-        return jobId.map(id ->
-                        rpc.call("private/grid.open_job_ssh", new OpenJobSsh(leaseId, id, publicKey), Ticket.class))
-                .orElseGet(() -> rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey), Ticket.class))
+        return jobId.map(id -> rpc.call(
+                        "private/grid.open_job_ssh", new OpenJobSsh(leaseId, id, publicKey, rank), Ticket.class))
+                .orElseGet(() -> rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey, rank), Ticket.class))
                 .ticket();
     }
 

@@ -3,6 +3,7 @@ package org.calx.grid.job;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.market.Leases;
 import org.calx.grid.market.leases.Hours;
@@ -12,6 +13,7 @@ import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Server;
 
 /** Releases the leases that have had no job and no SSH connection for as long as their buyers allow. */
 public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
@@ -45,8 +47,16 @@ public record IdleLeases(Grid grid, Leases leases, Tunnels tunnels) {
 
     /** Takes an agent's report of the places that do no work. Internal: not a supported API. */
     public void onReport(Cluster cluster, Set<Long> idlePlaces) {
+        onReport(cluster, Optional.empty(), idlePlaces);
+    }
+
+    /** The same from one of the cluster's servers, which knows only its own. */
+    @Internal
+    public void onReport(Cluster cluster, Optional<Server> server, Set<Long> idlePlaces) {
         for (Lease lease : cluster.leases) {
-            if (lease.clusterId != cluster.id || !waitsForWork(lease)) {
+            boolean isOwn = server.map(own -> lease.placements.stream().anyMatch(own::has))
+                    .orElse(lease.clusterId == cluster.id);
+            if (!isOwn || !waitsForWork(lease)) {
                 continue;
             }
             if (idlePlaces.contains(lease.place())) {

@@ -23,6 +23,7 @@ import java.util.function.ToLongBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.api.internal.env.Environment;
 import org.calx.api.internal.env.Waits;
 import org.calx.grid.api.GridErrors;
@@ -37,6 +38,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.LeaseUse;
+import org.calx.grid.state.Server;
 import org.calx.grid.state.Texts;
 import org.calx.service.Secrets;
 import org.calx.service.method.ApiException;
@@ -92,7 +94,7 @@ public final class Tunnels implements DataHandler {
             long placeId,
             int accountId,
             String keyId,
-            long clusterId,
+            long agentId,
             String publicKey,
             End buyer,
             End agent,
@@ -121,11 +123,17 @@ public final class Tunnels implements DataHandler {
      * @return the ticket of the buyer's end
      */
     public String open(Lease lease, String publicKey, String keyId) {
+        return open(lease, 0, publicKey, keyId);
+    }
+
+    /** The same to one of the lease's nodes. */
+    @Internal
+    public String open(Lease lease, int rank, String publicKey, String keyId) {
         // The provider chooses among the running jobs.
         lease.jobs.stream().filter(job -> job.state == Work.JobState.RUNNING).forEach(grid.ownership::requireEntry);
         int userId = grid.actor.userOf(lease.accountId);
         claimForLogin(lease);
-        return open(lease, publicKey, "", keyId, current -> {
+        return open(lease, rank, publicKey, "", keyId, current -> {
             current.use.loginS = current.jobs.isEmpty() ? grid.realS() : current.use.loginS;
             return grid.ownership.mayEnter(current, userId);
         });
@@ -171,6 +179,12 @@ public final class Tunnels implements DataHandler {
      * @return the ticket of the buyer's end
      */
     public String open(Lease lease, Job job, String publicKey, String keyId) {
+        return open(lease, job, 0, publicKey, keyId);
+    }
+
+    /** The same to one of the job's nodes. */
+    @Internal
+    public String open(Lease lease, Job job, int rank, String publicKey, String keyId) {
         if (job.leaseId != lease.id || job.state != Work.JobState.RUNNING) {
             throw GridErrors.WRONG_STATE.because("job " + job.id + " is not running on lease " + lease.id);
         }
@@ -183,13 +197,15 @@ public final class Tunnels implements DataHandler {
         int userId = grid.actor.userOf(grid.ownership.requireEntry(job).accountId);
         return open(
                 lease,
+                rank,
                 publicKey,
                 " calx-" + lease.place() + "-" + job.id + "-" + job.attempt,
                 keyId,
                 _ -> grid.ownership.mayEnter(Objects.requireNonNullElse(grid.jobs.get(job.id), job), userId));
     }
 
-    private String open(Lease lease, String publicKey, String comment, String keyId, Predicate<Lease> mayEnter) {
+    private String open(
+            Lease lease, int rank, String publicKey, String comment, String keyId, Predicate<Lease> mayEnter) {
         Matcher key = KEY.matcher(publicKey.strip());
         if (!key.matches()) {
             throw ApiException.invalid("public_key", "must be the line of an OpenSSH .pub file");
@@ -206,22 +222,18 @@ public final class Tunnels implements DataHandler {
             throw GridErrors.WRONG_STATE.because(
                     "the provider of lease " + lease.id + (cluster.isSilent() ? " is away" : " offers no SSH"));
         }
+        long agentId = cluster.agentId(lease.slots(grid.nowS()), rank);
+        if (rank > 0 && agentId == cluster.id) {
+            throw GridErrors.WRONG_STATE.because("lease " + lease.id + " has no rank " + rank + " that offers SSH");
+        }
         grid.bars.require(lease, lease.holder());
         Slots.Slot slot = takeSlot(lease.holder());
         End buyer = new End(lease.holder(), new Pipe(), new Pipe());
         End agent = new End(lease.holder(), buyer.out, buyer.in);
         ends.put(buyer.ticket, buyer);
         ends.put(agent.ticket, agent);
-        open.add(new Open(
-                lease.place(),
-                lease.holder(),
-                keyId,
-                cluster.id,
-                key.group(1) + comment,
-                buyer,
-                agent,
-                slot,
-                mayEnter));
+        String line = key.group(1) + comment;
+        open.add(new Open(lease.place(), lease.holder(), keyId, agentId, line, buyer, agent, slot, mayEnter));
         return buyer.ticket;
     }
 
@@ -259,8 +271,14 @@ public final class Tunnels implements DataHandler {
 
     /** The same for an agent that may also be at the relay, which then leaves a connection alone until its buyer has chosen. */
     public List<Syncing.Session> sessions(Cluster cluster, boolean isAtRelay) {
+        return sessions(cluster.id, isAtRelay);
+    }
+
+    /** The same for any agent, which may be one of a cluster's servers. */
+    @Internal
+    public List<Syncing.Session> sessions(long agentId, boolean isAtRelay) {
         return open.stream()
-                .filter(each -> each.clusterId == cluster.id
+                .filter(each -> each.agentId == agentId
                         && (isAtRelay
                                 ? each.buyer.carrier.get() == Carrier.GATEWAY
                                 : each.buyer.carrier.get() != Carrier.RELAY))
@@ -280,7 +298,7 @@ public final class Tunnels implements DataHandler {
                 .findFirst()
                 .map(each -> new SshClaims.Claim(
                         each.accountId,
-                        each.clusterId,
+                        each.agentId,
                         session(each),
                         () -> {
                             Stream.of(buyer, each.agent).forEach(end -> end.seenNs.set(Environment.nanoTime()));
@@ -294,14 +312,14 @@ public final class Tunnels implements DataHandler {
     public void doWork() {
         long nowNs = Environment.nanoTime();
         open.removeIf(each -> {
-            Lease lease = Stream.ofNullable(grid.clusters.get(each.clusterId))
+            Lease lease = Stream.ofNullable(grid.clusters.get(Server.clusterOf(each.agentId)))
                     .flatMap(cluster -> cluster.leases.stream())
                     .filter(found -> found.place() == each.placeId && isRunning(found))
                     .findFirst()
                     .orElse(null);
             boolean isAllowed = isRunning(lease)
                     && lease.holder() == each.accountId
-                    && lease.clusterId == each.clusterId
+                    && lease.clusterId == Server.clusterOf(each.agentId)
                     && grid.isActive(each.accountId)
                     && each.mayEnter.test(lease)
                     && KeyAccess.isValid(

@@ -59,11 +59,16 @@ public final class Plans {
 
     /** Stores what a cluster's agent supports, if that has changed. */
     public void setFeatures(Cluster cluster, Collection<String> features) {
-        Set<String> known = new TreeSet<>(features);
-        known.removeIf(feature -> !feature.matches("[a-z0-9-]{1,30}"));
+        Set<String> known = validFeatures(features);
         if (!known.equals(cluster.features)) {
             grid.transact(() -> grid.changed(cluster).features = known);
         }
+    }
+
+    static Set<String> validFeatures(Collection<String> features) {
+        return features.stream()
+                .filter(feature -> feature.matches("[a-z0-9-]{1,30}"))
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** What the jobs of a plan need beyond their orders. */

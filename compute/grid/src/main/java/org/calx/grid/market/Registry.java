@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.calx.annotation.Internal;
 import org.calx.api.internal.env.Environment;
 import org.calx.fleet.health.Reading;
 import org.calx.grid.api.GridErrors;
@@ -33,6 +34,7 @@ import org.calx.grid.state.Digests;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Node;
+import org.calx.grid.state.Server;
 import org.calx.grid.state.Texts;
 import org.calx.model.PublicKey;
 import org.calx.service.method.ApiException;
@@ -107,15 +109,16 @@ public final class Registry {
                             row -> row.getInt(1),
                             Digests.hex(join.token()),
                             grid.realS())
-                    .orElseThrow(
-                            () -> GridErrors.NOT_AUTHORISED.because(
-                                    "the token is unknown, used or expired, or the key that made it is revoked; create a new one"));
+                    .orElseThrow(Registry::unknownToken);
             grid.providers.onJoin(grid.account(cluster.accountId));
             grid.agents.put(cluster.secretDigest, grid.clusters.add(cluster));
-        } else if ("servers".equals(cluster.engine)) {
-            // Their network is measured whenever they join.
-            grid.changed(cluster).interconnect = Texts.line(join.interconnect());
         }
+        return joined(cluster);
+    }
+
+    /** What an agent learns when it joins. */
+    @Internal
+    public Joined joined(Cluster cluster) {
         return new Joined(
                 cluster.id,
                 cluster.accountId,
@@ -123,7 +126,12 @@ public final class Registry {
                 Math.clamp(grid.settings.silenceS() / HEARTBEATS_PER_TIMEOUT, 1, 60));
     }
 
-    private static Cluster newCluster(Join join) {
+    static ApiException unknownToken() {
+        return GridErrors.NOT_AUTHORISED.because(
+                "the token is unknown, used or expired, or the key that made it is revoked; create a new one");
+    }
+
+    static Cluster newCluster(Join join) {
         if (!join.publicKey().matches("\\p{XDigit}+")) {
             throw ApiException.invalid("public_key", "must be 64 hex digits");
         }
@@ -229,9 +237,10 @@ public final class Registry {
         Grade grade = spec.grade();
         Set<String> uuids =
                 spec.uuids().stream().map(uuid -> uuid.toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+        String key =
+                cluster.serverAt(spec.name()).map(server -> server.publicKey).orElse(cluster.publicKey);
         String fault = null;
-        if (!Signatures.verify(
-                PublicKey.ofHex(cluster.publicKey), Signatures.text(cluster.id, spec), signed.signature())) {
+        if (!Signatures.verify(PublicKey.ofHex(key), Signatures.text(cluster.id, spec), signed.signature())) {
             fault = "it is not signed with the key that the cluster joined with";
         } else if (!WORD.matcher(spec.name()).matches()
                 || !WORD.matcher(spec.model()).matches()) {
@@ -270,7 +279,7 @@ public final class Registry {
                 continue;
             }
             node.seenS = grid.realS();
-            node.health = report;
+            node.health = Servers.withFeatures(cluster, report);
             node.twin.observe(new Reading(
                     nowS,
                     report.temperatureC(),
@@ -278,7 +287,7 @@ public final class Registry {
                     report.utilisationPercent(),
                     report.memoryPercent(),
                     report.energyJ()));
-            if (node.silent || node.state != report.state()) {
+            if (node.silent || node.state != node.health.state()) {
                 changed.add(node);
             }
         }
@@ -352,23 +361,27 @@ public final class Registry {
                                 + "; unlist it, and remove it when the disk is saved or that lease has ended");
             }
         }
-        if (nodeName.isEmpty()) {
-            requireNoFolders(cluster);
+        if (nodeName.isEmpty() || nodeName.flatMap(cluster::serverAt).isPresent()) {
+            requireNoFolders(cluster, nodeName.flatMap(cluster::serverAt));
         }
         for (Node node : nodes) {
             grid.changed(node).removed = true;
             grid.detach(node);
+            new Servers(grid).remove(cluster, node.spec.name());
         }
         if (nodeName.isEmpty()) {
             grid.changed(cluster).left = true;
-            grid.agents.remove(cluster.secretDigest, cluster);
+            grid.agents.values().removeIf(cluster::equals);
         }
     }
 
-    private void requireNoFolders(Cluster cluster) {
+    private void requireNoFolders(Cluster cluster, Optional<Server> server) {
         grid.accounts.open().stream()
                 .flatMap(account -> account.savedFolders.stream())
                 .filter(folder -> folder.clusterId == cluster.id && folder.needsProvider())
+                .filter(folder -> server.isEmpty()
+                        || grid.leases.find(folder.leaseId).orElseThrow().placements.stream()
+                                .anyMatch(server.get()::has))
                 .findFirst()
                 .ifPresent(folder -> {
                     throw GridErrors.WRONG_STATE.because("the cluster keeps the working folder of lease "

@@ -3,6 +3,7 @@ package org.calx.grid.methods;
 import static org.calx.grid.api.GridErrors.LIMIT_REACHED;
 import static org.calx.grid.api.GridErrors.NOT_AUTHORISED;
 import static org.calx.grid.api.GridErrors.NOT_FOUND;
+import static org.calx.grid.api.GridErrors.WRONG_STATE;
 import static org.calx.grid.methods.Examples.ACCEPTED;
 import static org.calx.grid.methods.Examples.END_S;
 import static org.calx.grid.methods.Examples.HEX;
@@ -19,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import org.calx.grid.market.Faults;
 import org.calx.grid.market.Plans;
+import org.calx.grid.market.ServerPlan;
+import org.calx.grid.market.Servers;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.Grade;
 import org.calx.grid.protocol.Enrolment.GradeClass;
@@ -46,6 +49,7 @@ import org.calx.grid.protocol.Work.JobState;
 import org.calx.grid.protocol.Work.Plan;
 import org.calx.grid.protocol.Work.ReportJob;
 import org.calx.grid.protocol.Work.Update;
+import org.calx.grid.protocol.internal.Clustering;
 import org.calx.grid.protocol.internal.Drawing;
 import org.calx.grid.protocol.internal.Pinning;
 import org.calx.grid.protocol.internal.Stamping;
@@ -59,10 +63,16 @@ import org.calx.service.ServiceMethods;
 /** The methods of providers' agents. They are public to the gateway; the service checks the cluster's secret. */
 record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
 
+    private static final Syncing.Sync SYNC = new Syncing.Sync(
+            HEX, 81_234, List.of(new Syncing.Fault(17, "sbatch failed: Invalid account")), List.of(Syncing.IMAGE));
+    private static final Syncing.Synced SYNCED =
+            new Syncing.Synced(new Update(81_234, NOW_S, Optional.empty()), List.of(), List.of(), List.of(), List.of());
+
     void declare() {
         enrolment();
         work();
         sync();
+        servers();
         images();
         stamps();
     }
@@ -167,47 +177,71 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new ReportUsage(HEX, report, SIGNATURE),
                                 ACCEPTED)
                         .errors(NOT_AUTHORISED),
-                (_, usage) -> service.metering.report(cluster(usage.secret()), usage.report(), usage.signature()));
+                (_, usage) -> service.metering.report(
+                        cluster(usage.secret()),
+                        part(usage.secret()).map(ServerPlan::server),
+                        usage.report(),
+                        usage.signature()));
     }
 
     private void sync() {
-        Plans plans = service.plans;
-        Faults faults = new Faults(service.grid);
         methods.inMemory(
                 command(
                                 "agent_sync",
                                 PUBLIC,
                                 "Reports the leases that the cluster cannot deliver, and returns its work.",
-                                new Syncing.Sync(
-                                        HEX,
-                                        81_234,
-                                        List.of(new Syncing.Fault(17, "sbatch failed: Invalid account")),
-                                        List.of(Syncing.IMAGE)),
-                                new Syncing.Synced(
-                                        new Update(81_234, NOW_S, Optional.empty()),
-                                        List.of(),
-                                        List.of(),
-                                        List.of(),
-                                        List.of()))
+                                SYNC,
+                                SYNCED)
                         .errors(NOT_AUTHORISED),
                 (_, request) -> {
                     Cluster cluster = cluster(request.secret());
-                    plans.setFeatures(cluster, request.features());
-                    faults.report(cluster, request.faults());
-                    Update update = plans.update(cluster, request.revision());
-                    return new Syncing.Synced(
-                            update,
-                            cluster.unreported.stream()
-                                    .map(Lease::place)
-                                    .distinct()
-                                    .toList(),
-                            update.plan().map(plans::details).orElse(List.of()),
-                            service.tunnels.sessions(
-                                    cluster, service.endpoints.relay().isConnected(cluster.id)),
-                            cluster.nodes.values().stream()
-                                    .filter(Node::isVoided)
-                                    .map(node -> node.spec.name())
-                                    .toList());
+                    service.plans.setFeatures(cluster, request.features());
+                    return sync(cluster, cluster.id, request.revision(), request.faults());
+                });
+    }
+
+    private Syncing.Synced sync(Cluster cluster, long agentId, long revision, List<Syncing.Fault> faults) {
+        new Faults(service.grid).report(cluster, faults);
+        Update update = service.plans.update(cluster, revision);
+        return new Syncing.Synced(
+                update,
+                cluster.unreported.stream().map(Lease::place).distinct().toList(),
+                update.plan().map(service.plans::details).orElse(List.of()),
+                service.tunnels.sessions(agentId, service.endpoints.relay().isConnected(agentId)),
+                cluster.nodes.values().stream()
+                        .filter(Node::isVoided)
+                        .map(node -> node.spec.name())
+                        .toList());
+    }
+
+    private void servers() {
+        Servers servers = new Servers(service.grid);
+        Join example = new Join(HEX, HEX, HEX, "north-1", "DE", Clustering.ENGINE, Clustering.UNMEASURED, false);
+        List<String> networks = List.of("203.0.113.0/24");
+        methods.stored(
+                command(
+                                "agent_join_server",
+                                PUBLIC,
+                                "Joins a server, which has an agent of its own, to a cluster of servers.",
+                                new Clustering.JoinServer(example, "10.1.0.2:7400", networks),
+                                new Joined(3, 12, "USD", 10))
+                        .errors(NOT_AUTHORISED, WRONG_STATE, LIMIT_REACHED),
+                (_, join) -> service.registry.joined(servers.join(join)));
+        methods.inMemory(
+                command(
+                                "agent_sync_server",
+                                PUBLIC,
+                                "Reports a server's state, and returns its part of the cluster's work.",
+                                new Clustering.SyncServer(SYNC, Optional.of(9_400_000_000L)),
+                                new Clustering.ServerSynced(SYNCED, List.of(), networks, Optional.empty()))
+                        .errors(NOT_AUTHORISED),
+                (_, request) -> {
+                    ServerPlan part = part(request.sync().secret())
+                            .orElseThrow(() -> NOT_AUTHORISED.because("no server has this secret"));
+                    servers.report(part.cluster(), part.server(), request);
+                    service.plans.setFeatures(part.cluster(), Servers.usualFeatures(part.cluster()));
+                    long revision = request.sync().revision();
+                    return part.of(sync(part.cluster(), part.server().agentId, revision, part.faults()));
                 });
     }
 
@@ -235,7 +269,10 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                                         List.of(new Stamping.Stamped(5, 902_114)),
                                         1))
                         .errors(NOT_AUTHORISED),
-                (_, request) -> service.plans.syncStamps(cluster(request.secret()), request.taken()));
+                (_, request) -> {
+                    Stamping.ClusterStamps all = service.plans.syncStamps(cluster(request.secret()), request.taken());
+                    return part(request.secret()).map(own -> own.of(all)).orElse(all);
+                });
         methods.inMemory(
                 command(
                                 "agent_sync_draws",
@@ -245,7 +282,15 @@ record AgentMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new Drawing.ClusterDraws(
                                         List.of(new Drawing.DrawnSlot(17, 18, "gpu-07", 2, NOW_S, END_S))))
                         .errors(NOT_AUTHORISED),
-                (_, request) -> service.plans.syncDraws(cluster(request.secret()), request.usedByLogins()));
+                (_, request) -> service.plans.syncDraws(
+                        cluster(request.secret()),
+                        part(request.secret())
+                                .map(own -> own.allLogins(request.usedByLogins()))
+                                .orElse(request.usedByLogins())));
+    }
+
+    private Optional<ServerPlan> part(String secret) {
+        return ServerPlan.find(service.grid, secret);
     }
 
     private Cluster cluster(String secret) {

@@ -28,7 +28,9 @@ import org.calx.grid.job.storage.DiskActions;
 import org.calx.grid.job.storage.DiskCopies;
 import org.calx.grid.job.storage.DiskParts;
 import org.calx.grid.job.storage.SavedFolders;
+import org.calx.grid.market.ServerPlan;
 import org.calx.grid.protocol.internal.Saving;
+import org.calx.grid.protocol.internal.Stamping;
 import org.calx.grid.service.GridService;
 import org.calx.grid.state.DiskState;
 import org.calx.grid.state.Grid;
@@ -204,7 +206,10 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new Saving.SaveFolder(HEX, 17, 0, 1, Optional.empty(), Optional.empty(), false),
                                 new Saving.FolderRoom(Optional.of(HEX), 0, COPY.bytes()))
                         .errors(NOT_AUTHORISED),
-                (_, call) -> folders.onCall(service.registry.authenticate(call.secret()), call));
+                (_, call) -> ServerPlan.find(service.grid, call.secret())
+                        .filter(own -> own.isLaterRank(Stamping.number(call.leaseId())))
+                        .map(_ -> new Saving.FolderRoom(Optional.empty(), 0, 0))
+                        .orElseGet(() -> folders.onCall(service.registry.authenticate(call.secret()), call)));
     }
 
     private void forAgents() {
@@ -218,7 +223,12 @@ record DiskMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new Saving.GetDiskTransfers(HEX),
                                 new Saving.DiskTransfers(List.of(new Saving.DiskSave(DISK_ID, 11, true)), List.of()))
                         .errors(NOT_AUTHORISED),
-                (_, call) -> copies.transfers(service.registry.authenticate(call.secret())));
+                (_, call) -> {
+                    Saving.DiskTransfers all = copies.transfers(service.registry.authenticate(call.secret()));
+                    return ServerPlan.find(service.grid, call.secret())
+                            .map(own -> own.of(all))
+                            .orElse(all);
+                });
         methods.stored(
                 command(
                                 "agent_move_disk",

@@ -19,6 +19,7 @@ import org.calx.grid.api.internal.Publishing.EndpointFilter;
 import org.calx.grid.api.internal.Publishing.EndpointView;
 import org.calx.grid.api.internal.Publishing.OpenPort;
 import org.calx.grid.api.internal.Publishing.RelayInfo;
+import org.calx.grid.market.ServerPlan;
 import org.calx.grid.protocol.internal.RelayProtocol.GetAccess;
 import org.calx.grid.protocol.internal.RelayProtocol.RelayAccess;
 import org.calx.grid.serve.Endpoints;
@@ -101,6 +102,8 @@ record EndpointMethods(GridService service, ServiceMethods<Grid> methods) {
                                 new GetAccess(HEX),
                                 ACCESS)
                         .errors(NOT_AUTHORISED, WRONG_STATE),
-                (_, request) -> endpoints.admit(service.registry.authenticate(request.secret())));
+                (_, request) -> ServerPlan.find(service.grid, request.secret())
+                        .map(own -> endpoints.admit(own.cluster(), own.server().agentId))
+                        .orElseGet(() -> endpoints.admit(service.registry.authenticate(request.secret()))));
     }
 }

@@ -45,10 +45,12 @@ import org.calx.grid.api.internal.autostop.Idling;
 import org.calx.grid.instance.InstanceViews;
 import org.calx.grid.instance.Instances;
 import org.calx.grid.instance.Templates;
+import org.calx.grid.market.ServerPlan;
 import org.calx.grid.protocol.Storing;
 import org.calx.grid.serve.Startups;
 import org.calx.grid.service.GridService;
 import org.calx.grid.state.Amounts;
+import org.calx.grid.state.Cluster;
 import org.calx.grid.state.Grid;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Settings;
@@ -271,7 +273,9 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                         .errors(NOT_AUTHORISED),
                 (_, report) -> {
                     service.idleLeases.onReport(
-                            service.registry.authenticate(report.secret()), Set.copyOf(report.leaseIds()));
+                            service.registry.authenticate(report.secret()),
+                            ServerPlan.find(service.grid, report.secret()).map(ServerPlan::server),
+                            Set.copyOf(report.leaseIds()));
                     return "ok";
                 });
         long disk = 71_253_823;
@@ -286,8 +290,14 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                                                 disk, 16, "gpu-07", 20, END_S, Optional.of(5L), true, true)),
                                         List.of()))
                         .errors(NOT_AUTHORISED),
-                (_, request) ->
-                        service.instanceWatch.sync(service.registry.authenticate(request.secret()), request.present()));
+                (_, request) -> syncDisks(request));
+    }
+
+    private Storing.DiskPlan syncDisks(Storing.SyncDisks request) {
+        Cluster cluster = service.registry.authenticate(request.secret());
+        return ServerPlan.find(service.grid, request.secret())
+                .map(own -> own.of(service.instanceWatch.sync(cluster, own.allDisks(request.present()))))
+                .orElseGet(() -> service.instanceWatch.sync(cluster, request.present()));
     }
 
     private static Quoted.InstanceQuote exampleQuote() {

@@ -159,6 +159,7 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                         .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
                 (caller, request) -> new Ticket(service.tunnels.open(
                         service.leases.held(caller.accountId(), request.leaseId()),
+                        request.rank().orElse(0),
                         request.publicKey(),
                         caller.keyId())));
         methods.stored(
@@ -172,6 +173,7 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                 (caller, request) -> new Ticket(service.tunnels.open(
                         service.leases.heldByAnyone(caller.accountId(), request.leaseId()),
                         service.grid.jobs.owned(caller.accountId(), request.jobId()),
+                        request.rank().orElse(0),
                         request.publicKey(),
                         caller.keyId())));
     }

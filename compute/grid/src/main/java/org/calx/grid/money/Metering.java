@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.Billing.Dispute;
 import org.calx.grid.api.Billing.ReportPage;
 import org.calx.grid.api.Billing.SignedReport;
@@ -30,6 +31,7 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Needs;
 import org.calx.grid.state.Placement;
+import org.calx.grid.state.Server;
 import org.calx.model.PublicKey;
 import org.calx.service.Outage;
 import org.calx.service.method.ApiException;
@@ -65,17 +67,26 @@ public final class Metering {
 
     /** Applies a report, and keeps it as evidence. @throws ApiException if the signature is not the cluster's */
     public Outcome report(Cluster cluster, Report report, String signature) {
+        return report(cluster, Optional.empty(), report, signature);
+    }
+
+    /** The same from one of the cluster's servers, which completes only the usage of its own node. */
+    @Internal
+    public Outcome report(Cluster cluster, Optional<Server> server, Report report, String signature) {
         String text = Signatures.text(cluster.id, report);
-        if (!Signatures.verify(PublicKey.ofHex(cluster.publicKey), text, signature)) {
+        String key = server.map(own -> own.publicKey).orElse(cluster.publicKey);
+        if (!Signatures.verify(PublicKey.ofHex(key), text, signature)) {
             throw GridErrors.NOT_AUTHORISED.because(
                     "the report is not signed with the key that the cluster joined with");
         }
-        if (report.sequence() <= cluster.reportSequence) {
+        if (report.sequence() <= server.map(own -> own.reportSequence).orElse(cluster.reportSequence)) {
             return new Outcome(0, List.of());
         }
-        grid.changed(cluster).reportSequence = report.sequence();
-        grid.sql()
-                .update("INSERT INTO usage_report VALUES (?, ?, ?, ?)", cluster.id, report.sequence(), text, signature);
+        grid.changed(cluster);
+        server.ifPresentOrElse(
+                own -> own.reportSequence = report.sequence(), () -> cluster.reportSequence = report.sequence());
+        long agentId = server.map(own -> own.agentId).orElse(cluster.id);
+        grid.sql().update("INSERT INTO usage_report VALUES (?, ?, ?, ?)", agentId, report.sequence(), text, signature);
         Map<Long, List<Lease>> successors = grid.leases.open().stream()
                 .filter(lease -> lease.use.placeId != 0)
                 .collect(Collectors.groupingBy(Lease::place));
@@ -111,7 +122,7 @@ public final class Metering {
                             Stream.ofNullable(grid.leases.get(complete.leaseId())),
                             successors.getOrDefault(complete.leaseId(), List.of()).stream()
                                     .filter(lease -> lease.startS < complete.untilS()))
-                    .forEach(lease -> complete(cluster, lease, complete));
+                    .forEach(lease -> complete(cluster, server, lease, complete));
         }
         return new Outcome(report.intervals().size() - rejected.size(), rejected);
     }
@@ -196,8 +207,8 @@ public final class Metering {
         long frozenS = Math.max(Math.max(placement.completeS, lease.payableS), grid.reportCutoffS());
         placement.usage.lower(fromS, Math.min(toS, frozenS), units);
         placement.usage.set(Math.max(fromS, frozenS), toS, units);
-        if (lease.fault != null && Needs.withdrawn(lease, grid.nowS()).isPresent()) {
-            // The agent does not know what the lease was promised.
+        if (lease.fault != null && (Needs.withdrawn(lease, grid.nowS()).isPresent() || spansServers(lease))) {
+            // The agent does not know what the lease was promised, or what another server cannot deliver.
             placement.usage.lower(Math.max(fromS, lease.faultS), toS, 0);
         }
         if (placement.node != null && lease.origin != Lease.Origin.DISK) {
@@ -215,6 +226,11 @@ public final class Metering {
                 + (fromS < frozenS
                         ? "time before " + Instant.ofEpochSecond(frozenS) + " is complete or past the report deadline"
                         : "the node was reported as failed"));
+    }
+
+    private boolean spansServers(Lease lease) {
+        return !grid.cluster(lease.clusterId).servers.isEmpty()
+                && lease.current(grid.nowS()).size() > 1;
     }
 
     /** While the venue was away, the agent could not report a repair, so its usage counts for that time. */
@@ -243,10 +259,11 @@ public final class Metering {
         placement.energyS = Math.max(placement.energyS, toS);
     }
 
-    private void complete(Cluster cluster, Lease lease, Complete complete) {
+    private void complete(Cluster cluster, Optional<Server> server, Lease lease, Complete complete) {
         for (Placement placement : lease.placements) {
             long untilS = Math.min(complete.untilS(), grid.nowS());
-            if (placement.clusterId == cluster.id && untilS > placement.completeS) {
+            boolean isOwn = server.map(own -> own.has(placement)).orElse(placement.clusterId == cluster.id);
+            if (isOwn && untilS > placement.completeS) {
                 grid.changed(lease);
                 placement.completeS = untilS;
             }
@@ -257,14 +274,16 @@ public final class Metering {
     public ReportPage reports(Lease lease, Paging page) {
         long clusterId =
                 lease.dispute == null ? lease.clusterId : lease.disputed().getFirst().clusterId;
-        String key = grid.cluster(clusterId).publicKey;
+        Map<Long, String> keys = new TreeMap<>(Map.of(clusterId, grid.cluster(clusterId).publicKey));
+        grid.cluster(clusterId).servers.forEach(server -> keys.put(server.agentId, server.publicKey));
+        String agents = keys.keySet().stream().map(String::valueOf).collect(Collectors.joining(", "));
         List<SignedReport> reports = grid.sql()
                 .query(
                         """
-            SELECT sequence, signed_text, signature FROM usage_report
-            WHERE cluster = ? AND sequence < ? AND signed_text LIKE ? ORDER BY sequence DESC LIMIT ?""",
-                        row -> new SignedReport(row.getLong(1), row.getString(2), row.getString(3), key),
-                        clusterId,
+            SELECT sequence, signed_text, signature, cluster FROM usage_report
+            WHERE cluster IN (%s) AND sequence < ? AND signed_text LIKE ? ORDER BY sequence DESC LIMIT ?""".formatted(agents),
+                        row -> new SignedReport(
+                                row.getLong(1), row.getString(2), row.getString(3), keys.get(row.getLong(4))),
                         page.below(),
                         "%\"lease_id\":" + lease.place() + ",%",
                         page.count());

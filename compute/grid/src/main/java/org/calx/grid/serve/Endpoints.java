@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.internal.Publishing;
@@ -34,6 +35,7 @@ import org.calx.grid.state.Instance;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.JobSecrets;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Server;
 import org.calx.grid.state.UrlGrant;
 import org.calx.service.Secrets;
 import org.calx.service.account.Makers;
@@ -114,7 +116,7 @@ public final class Endpoints {
                 .get(target.leaseId())
                 .markUsed(grid.nowS()));
         markUsed();
-        agents.values().removeIf(clusterId -> !hasLeases(grid.clusters.get(clusterId)));
+        agents.values().removeIf(agentId -> !hasLeases(grid.clusters.get(Server.clusterOf(agentId))));
         relay.publish(new Directory(next, running, Map.copyOf(agents)));
     }
 
@@ -156,7 +158,12 @@ public final class Endpoints {
                         && lease.preemptedS == 0
                         && lease.holder() == job.accountId
                         && grid.isActive(job.accountId))
-                .map(lease -> new Target(job.accountId, lease.clusterId, lease.place(), job.id, job.attempt));
+                .map(lease -> new Target(job.accountId, agentOf(lease), lease.place(), job.id, job.attempt));
+    }
+
+    /** A job's ports are those of rank 0. */
+    private long agentOf(Lease lease) {
+        return grid.cluster(lease.clusterId).agentId(lease.slots(grid.nowS()), 0);
     }
 
     /** How many requests an endpoint has had since it was first published. */
@@ -335,16 +342,22 @@ public final class Endpoints {
 
     /** Lets an agent keep connections open at the relay while its cluster has leases. */
     public RelayAccess admit(Cluster cluster) {
+        return admit(cluster, cluster.id);
+    }
+
+    /** The same for one of the cluster's servers. */
+    @Internal
+    public RelayAccess admit(Cluster cluster, long agentId) {
         requireRelay();
         if (!hasLeases(cluster)) {
             throw GridErrors.WRONG_STATE.because("the cluster has no leases");
         }
-        if (!agents.containsValue(cluster.id)) {
-            agents.put(Secrets.randomHex(TICKET_BYTES), cluster.id);
+        if (!agents.containsValue(agentId)) {
+            agents.put(Secrets.randomHex(TICKET_BYTES), agentId);
             doWork();
         }
         return agents.entrySet().stream()
-                .filter(agent -> agent.getValue() == cluster.id)
+                .filter(agent -> agent.getValue() == agentId)
                 .map(agent -> new RelayAccess(agent.getKey(), relay.port()))
                 .findFirst()
                 .orElseThrow();

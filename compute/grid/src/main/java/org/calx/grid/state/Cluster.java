@@ -6,14 +6,17 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.calx.annotation.Internal;
 import org.calx.grid.protocol.Enrolment.Price;
 import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Work.Slot;
 
-/** The machines behind one agent: one engine, one region and one interconnect. */
+/** The machines behind one agent, or servers that each have their own: one engine, one region and one interconnect. */
 public final class Cluster extends Document {
     public String name;
     public String region;
@@ -44,6 +47,10 @@ public final class Cluster extends Document {
 
     /** What instances' disks cost for a GB and a month; null for the venue's default. */
     public Long storagePriceMicros;
+
+    /** Also those that have left. Empty if one agent has all its nodes. */
+    @Internal
+    public List<Server> servers = new ArrayList<>();
 
     /** By name. */
     public final transient Map<String, Node> nodes = new TreeMap<>();
@@ -84,6 +91,37 @@ public final class Cluster extends Document {
     /** The pool of a model, which may be empty. */
     public Pool pool(String model) {
         return pools.computeIfAbsent(model.toUpperCase(Locale.ROOT), _ -> new Pool());
+    }
+
+    /** Its servers that have not left. */
+    @Internal
+    public Stream<Server> presentServers() {
+        return servers.stream().filter(server -> !server.hasLeft);
+    }
+
+    /** The server whose secret has this digest. */
+    @Internal
+    public Optional<Server> serverOf(String digest) {
+        return presentServers()
+                .filter(server -> server.secretDigest.equals(digest))
+                .findFirst();
+    }
+
+    /** A node's own agent, if it has one. */
+    @Internal
+    public Optional<Server> serverAt(String node) {
+        return presentServers().filter(server -> server.node().equals(node)).findFirst();
+    }
+
+    /** The agent that reaches a rank of a lease: a server, or else the cluster's own. */
+    @Internal
+    public long agentId(List<Slot> slots, int rank) {
+        return Server.ranks(slots).stream()
+                .skip(rank)
+                .findFirst()
+                .flatMap(this::serverAt)
+                .map(server -> server.agentId)
+                .orElse(id);
     }
 
     /** Whether it has not been heard from within the timeout. */

@@ -274,6 +274,8 @@ public final class Grid implements Transactions {
             gpus.clear();
             agents.clear();
             clusters.open().forEach(cluster -> agents.put(cluster.secretDigest, cluster));
+            clusters.open().forEach(cluster -> cluster.presentServers()
+                    .forEach(server -> agents.put(server.secretDigest, cluster)));
             nodes.open().forEach(this::attach);
             leases.open().forEach(this::attach);
             jobs.open().stream()

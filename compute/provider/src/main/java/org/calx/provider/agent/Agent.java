@@ -13,13 +13,13 @@ import java.util.stream.Collectors;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.Work.Assignment;
-import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
+import org.calx.provider.internal.cluster.Ranks;
 import org.calx.service.method.ApiJson;
 import tools.jackson.databind.JsonNode;
 
@@ -40,6 +40,8 @@ final class Agent implements AutoCloseable {
     private final Stamps stamps;
     private final Nodes nodes;
     private final Jobs jobs;
+    private final Ranks ranks;
+    private final ServerSync syncing;
     private final InstanceDisks disks;
     private final Deliveries deliveries;
     private final Outputs outputs;
@@ -82,6 +84,8 @@ final class Agent implements AutoCloseable {
         disks = new InstanceDisks(engine, link, journal.meter(), folder);
         folders = new WorkingFolders(engine, link, stamps, folder);
         jobs = new Jobs(engine, link, folder, disks);
+        ranks = new Ranks(engine, folder);
+        syncing = new ServerSync(folder, ranks);
         holdings = new Holdings(engine, journal, folder);
         deliveries = new Deliveries(engine, journal, holdings);
         sessions = new Sessions(engine, link);
@@ -95,6 +99,7 @@ final class Agent implements AutoCloseable {
     /** Ends its transfers, which the next agent resumes. */
     @Override
     public void close() {
+        ranks.close();
         jobs.close();
         outputs.close();
         folders.close();
@@ -117,6 +122,10 @@ final class Agent implements AutoCloseable {
 
     Stamps stamps() {
         return stamps;
+    }
+
+    Ranks ranks() {
+        return ranks;
     }
 
     Nodes nodes() {
@@ -155,7 +164,7 @@ final class Agent implements AutoCloseable {
         steps.attempt("report idle leases", () -> idleWatch.report(link, runs, nodes.readings(), clock.instant()));
         steps.attempt(
                 "report loads",
-                () -> loadWatch.report(link, runs, nodes.readings().values(), clock.instant()));
+                () -> loadWatch.report(link, reported(), nodes.readings().values(), clock.instant()));
         steps.attempt("save working folders", () -> folders.upload(nowS));
         if (nowS - usageS >= heartbeatS) {
             steps.attempt("report usage", this::reportUsage);
@@ -194,7 +203,7 @@ final class Agent implements AutoCloseable {
                 : features;
         Instant before = clock.instant();
         Syncing.Synced synced =
-                link.api().sync(new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));
+                syncing.call(link, new Syncing.Sync(link.secret(), revision, deliveries.faults(), features));
         Work.Update update = synced.update();
         boolean maySkip = journal.clock().isRehearsal() && venueS() - nowS <= Meter.MAX_UNWATCHED_S;
         journal.clock().observe(before, update.nowS(), clock.instant());
@@ -236,8 +245,13 @@ final class Agent implements AutoCloseable {
     }
 
     private void readRuns() {
-        runs = journal.clock().venue(engine.runs());
-        nodes.onRuns(runs, nowS);
+        List<Run> own = engine.runs();
+        nodes.onRuns(own, nowS);
+        runs = journal.clock().venue(ranks.join(own, nodes::isInDoubt, journal::awaitsPacking));
+    }
+
+    private List<Run> reported() {
+        return runs.stream().filter(ranks::reports).toList();
     }
 
     private void reconcile() {
@@ -264,9 +278,10 @@ final class Agent implements AutoCloseable {
                 steps.attempt("cancel " + run.job().name(), () -> engine.cancel(run.job()));
             }
         }
-        relay(gpuFaults.keySet());
+        new RunReports(jobs, journal, nodes, steps, this::reportUsage).send(reported(), plan, gpuFaults.keySet(), nowS);
         steps.attempt(
-                "save checkpoints", () -> outputs.checkpoint(plan == null ? List.of() : plan.jobs(), runs, details));
+                "save checkpoints",
+                () -> outputs.checkpoint(plan == null ? List.of() : plan.jobs(), reported(), details));
         busy.addAll(new EndedRuns(engine, journal, outputs, nodes, steps, this::save).collect(runs, wanted.keySet()));
         sessions.follow(connections.stream()
                 .filter(session -> wanted.containsKey(session.leaseId())
@@ -299,43 +314,11 @@ final class Agent implements AutoCloseable {
         return lease.startS() <= (journal.leases().containsKey(lease.leaseId()) ? Math.max(nowS, syncedS) : nowS);
     }
 
-    /** Also jobs that have left the plan: their last output often has the result. */
-    private void relay(Set<Long> brokenLeases) {
-        Set<JobKey> known = new HashSet<>();
-        for (Run run : runs) {
-            Journal.Attempt attempt = journal.attempts().get(run.job().name());
-            known.add(run.job());
-            if (attempt != null && !jobs.isRelayed(run.job()) && !nodes.isInDoubt(run.job())) {
-                boolean failed = hasFailed(attempt.slots())
-                        || brokenLeases.contains(run.job().leaseId());
-                steps.attempt("report " + run.job().name(), () -> {
-                    // A buyer who sees the job end should find it on the bill.
-                    if (run.hasEnded()) {
-                        reportUsage();
-                    }
-                    jobs.relay(run, failed, nowS);
-                });
-            }
-        }
-        for (Run run : jobs.kept()) {
-            if (known.add(run.job())) {
-                steps.attempt("report " + run.job().name(), () -> {
-                    reportUsage();
-                    jobs.relay(run, false, Long.MAX_VALUE);
-                });
-            }
-        }
-        if (plan != null) {
-            plan.jobs().forEach(order -> known.add(JobKey.of(order)));
-            jobs.retain(known);
-        }
-    }
-
     private void release(long leaseId) {
         if (!folders.pack(leaseId, runs)) {
             return;
         }
-        runs.stream()
+        reported().stream()
                 .filter(run -> run.job().leaseId() == leaseId
                         && journal.attempts().containsKey(run.job().name()))
                 .forEach(jobs::keep);
@@ -359,12 +342,13 @@ final class Agent implements AutoCloseable {
         } catch (ToolException e) {
             return "the engine cannot hold it: " + e.getMessage();
         }
-        if (gpuFault != null || plan == null || hasFailed(lease.slots())) {
+        if (gpuFault != null || plan == null || journal.hasFailed(lease.slots())) {
             return gpuFault;
         }
         try {
             if (!nodes.care().isPending(lease.leaseId(), nowS) && deliveries.prove(lease, own, nowS)) {
-                new Submissions(jobs, outputs, journal, details, this::save, nowS).submit(lease, plan.jobs(), own);
+                new Submissions(jobs, ranks, outputs, journal, details, this::save, nowS)
+                        .submit(lease, plan.jobs(), own);
             }
         } catch (ToolException e) {
             if (own.stream().anyMatch(run -> run.state() == Run.State.RUNNING)) {
@@ -373,12 +357,6 @@ final class Agent implements AutoCloseable {
             deliveries.fail(lease, "the engine cannot start a job: " + e.getMessage(), nowS);
         }
         return deliveries.stall(lease, own, nowS).orElse(null);
-    }
-
-    /** A slot without units gives access to a disk, which outlasts its node's GPUs. */
-    private boolean hasFailed(List<Slot> slots) {
-        return slots.stream()
-                .anyMatch(slot -> slot.units() > 0 && journal.meter().isFailed(slot.node()));
     }
 
     private void reportUsage() {

@@ -20,7 +20,6 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.grade.GpuBenchmark;
 import org.calx.provider.grade.Measurement;
-import org.calx.provider.internal.cluster.ClusterEngine;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.telemetry.Metric;
 
@@ -93,14 +92,10 @@ record Grader(Tools tools, Path folder, Site site) {
         return outside(machine);
     }
 
-    /** Measures this machine or a cluster's servers, except those that were measured after this time. */
+    /** Measures this machine, unless it was measured after this time. */
     void renew(long dueS) {
         Probe probe = site.probe(tools, folder);
-        if (probe instanceof ClusterProbe(ClusterEngine engine)) {
-            engine.nodes().stream()
-                    .filter(node -> node.availability() == Engine.Availability.UP && !engine.isRented(node.name()))
-                    .forEach(node -> engine.hardware(node.name()).measure(dueS));
-        } else if (probe instanceof LocalProbe
+        if (probe instanceof LocalProbe
                 && (dueS == Long.MAX_VALUE
                         || probe.measurement(LocalEngine.NODE)
                                 .filter(old -> old.measuredS() > dueS)

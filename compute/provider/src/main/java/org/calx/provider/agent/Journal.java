@@ -12,7 +12,8 @@ import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work.Assignment;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.Disk;
-import org.calx.provider.engine.local.LocalEngine;
+import org.calx.provider.engine.JobKey;
+import org.calx.provider.internal.network.ServerAddress;
 
 /**
  * What the agent remembers through a crash, beside what its engine does.
@@ -59,11 +60,20 @@ record Journal(
         Path last = folder.resolve("boot-id");
         if (!Disk.text(last).orElse(bootId).equals(bootId)) {
             Disk.load(file(folder), Journal.class).ifPresent(journal -> {
-                journal.meter.skipGap(LocalEngine.NODE);
+                journal.meter.skipGap(new ServerAddress(folder).node());
                 Disk.save(file(folder), journal);
             });
         }
         Disk.write(last, bootId);
+    }
+
+    /** A slot without units gives access to a disk, which outlasts its node's GPUs. */
+    boolean hasFailed(List<Slot> slots) {
+        return slots.stream().anyMatch(slot -> slot.units() > 0 && meter.isFailed(slot.node()));
+    }
+
+    boolean awaitsPacking(JobKey job) {
+        return attempts.get(job.name()) instanceof Attempt attempt && Boolean.TRUE.equals(attempt.hasOutputs);
     }
 
     /** Sends all that is metered. {@code saving} stores this journal. */

@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
@@ -42,10 +41,6 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly, Optional<List<Str
 
     @Override
     public Reading read(String node, long nowS) {
-        return read(ToolOutput::parse);
-    }
-
-    Reading read(Function<String, Report> parser) {
         List<Report> reports = new ArrayList<>();
         List<String> gaps = new ArrayList<>();
         String driverFault = null;
@@ -61,7 +56,7 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly, Optional<List<Str
                 Set<String> inGuests = vfio.claimed();
                 result = brief.attempt(command, "");
                 boolean isNvidia = "nvidia-smi".equals(command.getFirst());
-                reports.add(parser.apply(isNvidia ? vfio.complete(result.text(), inGuests) : result.text()));
+                reports.add(ToolOutput.parse(isNvidia ? vfio.complete(result.text(), inGuests) : result.text()));
             } catch (ToolException | UnreadableOutput e) {
                 boolean failed = result == null || result.status() != 0;
                 gaps.add(line + ": "
@@ -76,7 +71,7 @@ record LocalProbe(Tools tools, Path folder, boolean coresOnly, Optional<List<Str
                         .lines()
                         .filter(line -> line.contains("NVRM:"))
                         .toList();
-                reports.add(parser.apply(lines.isEmpty() ? Reading.QUIET_LOG : String.join("\n", lines)));
+                reports.add(ToolOutput.parse(lines.isEmpty() ? Reading.QUIET_LOG : String.join("\n", lines)));
             } catch (ToolException | UnreadableOutput e) {
                 gaps.add("the kernel log: " + e.getMessage());
             }

@@ -25,6 +25,7 @@ import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.PciAddress;
+import org.calx.provider.internal.network.ServerAddress;
 
 /** The agent's work on nodes: it registers them, watches them, drains the failed ones and reports their health. */
 final class Nodes implements Meter.Power {
@@ -35,6 +36,7 @@ final class Nodes implements Meter.Power {
     private static final long HUNG_RETRY_S = 120;
 
     private final Engine engine;
+    private final String localNode;
     private final Probe probe;
     private final Journal journal;
     private final Path resumeRequests;
@@ -71,6 +73,7 @@ final class Nodes implements Meter.Power {
 
     Nodes(Engine engine, Probe probe, Journal journal, Path folder, int heartbeatS) {
         this.engine = engine;
+        localNode = new ServerAddress(folder).node();
         this.probe = probe;
         this.journal = journal;
         this.resumeRequests = resumeRequests(folder);
@@ -97,7 +100,7 @@ final class Nodes implements Meter.Power {
     /** Whether the agent's own machine has a fault that would fail a trial. */
     boolean hasLocalFault() {
         return engine instanceof LocalEngine
-                && journal.watch().of(LocalEngine.NODE).faults.stream()
+                && journal.watch().of(localNode).faults.stream()
                         .anyMatch(fault -> fault.problem().recovery() != GpuRecovery.WHEN_NORMAL);
     }
 

@@ -24,7 +24,7 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.provider.Disk;
 import org.calx.provider.agent.internal.Launcher;
 import org.calx.provider.engine.JobKey;
-import org.calx.provider.internal.cluster.RemotePacker;
+import org.calx.provider.internal.cluster.RankPacker;
 
 /** The tar archives of one attempt's outputs and volumes: files in the agent's folder once they are packed, and streams from the working folder before. */
 final class OutputArchives {
@@ -153,9 +153,8 @@ final class OutputArchives {
 
     private <T> Optional<T> stream(String kind, ProcessBuilder packer, Reader<T> reader)
             throws IOException, InterruptedException {
-        Process process = Environment.transport(Launcher.class)
-                .orElse(RemotePacker::start)
-                .start(packer);
+        Process process =
+                Environment.transport(Launcher.class).orElse(RankPacker::start).start(packer);
         FutureTask<Optional<T>> reading = start(() -> readUnlessEmpty(process.getInputStream(), reader));
         FutureTask<Optional<byte[]>> errors =
                 start(() -> readUnlessEmpty(process.getErrorStream(), text -> text.readNBytes(MAX_NOTE_BYTES)));

@@ -23,6 +23,7 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.internal.cluster.RankPacker;
 import org.calx.provider.internal.volumes.VolumeCache;
 import org.calx.provider.storage.S3Login;
 import org.calx.provider.storage.StorageRules;
@@ -147,7 +148,7 @@ final class Outputs implements AutoCloseable {
     private Background.Step step(JobKey job, Checkpoints saver) {
         Map<String, ProcessBuilder> packers = new TreeMap<>();
         saver.arguments().forEach((name, arguments) -> {
-            packers.put(name, engine.packer(job));
+            packers.put(name, RankPacker.of(engine, agentFolder, job));
             packers.get(name).command().addAll(arguments);
         });
         return () -> saver.save(packers);
@@ -173,9 +174,10 @@ final class Outputs implements AutoCloseable {
         OutputTransfer transfer = transfer(job);
         if (transfer.needsLease()) {
             advance(job, () -> {
-                Map<String, ProcessBuilder> packers = new TreeMap<>(Map.of(OutputArchives.OUTPUTS, engine.packer(job)));
+                Map<String, ProcessBuilder> packers =
+                        new TreeMap<>(Map.of(OutputArchives.OUTPUTS, RankPacker.of(engine, agentFolder, job)));
                 for (Syncing.Mount mount : targets(job).volumes()) {
-                    ProcessBuilder packer = engine.packer(job);
+                    ProcessBuilder packer = RankPacker.of(engine, agentFolder, job);
                     packer.command().add(mount.path());
                     packers.put(archiveOf(mount.volume()), packer);
                 }

@@ -24,7 +24,6 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.TrialImage;
-import org.calx.provider.internal.cluster.ClusterEngine;
 import org.calx.provider.internal.vm.Vfio;
 
 /**
@@ -94,7 +93,7 @@ record Proofs(Tools tools, Engine engine, Path folder) {
         Optional<Engine.Node> node = engine.nodes().stream()
                 .filter(each -> each.availability() == Engine.Availability.UP)
                 .findFirst();
-        if (node.isEmpty() || engine instanceof KubernetesEngine || engine instanceof ClusterEngine) {
+        if (node.isEmpty() || engine instanceof KubernetesEngine) {
             return List.of();
         }
         if (node.get().gpus() > 0 && !new Vfio(tools).claimed().isEmpty()) {

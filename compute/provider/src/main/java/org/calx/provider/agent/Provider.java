@@ -17,8 +17,10 @@ import org.calx.grid.client.HttpRpc;
 import org.calx.grid.protocol.Enrolment;
 import org.calx.grid.protocol.Enrolment.NodeSpec;
 import org.calx.grid.protocol.Enrolment.Rejection;
+import org.calx.grid.protocol.internal.Clustering;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
+import org.calx.provider.Networks;
 import org.calx.provider.ToolException;
 import org.calx.provider.Tools;
 import org.calx.provider.agent.internal.SteppedAgent;
@@ -28,6 +30,7 @@ import org.calx.provider.engine.local.Machine;
 import org.calx.provider.engine.local.Sandbox;
 import org.calx.provider.grade.Grading;
 import org.calx.provider.grade.Measurement;
+import org.calx.provider.internal.cluster.PeerLink;
 import org.calx.provider.internal.vm.Hypervisor;
 import org.calx.provider.storage.StorageRules;
 
@@ -87,6 +90,9 @@ public record Provider(Tools tools, Path folder) {
 
     /** Checks the engine and every node. It needs no account and changes nothing. */
     public List<Check> scan(Site site) {
+        if (Head.of(folder).orElse(null) instanceof Head head) {
+            return head.scan(new ServedAgent.Scan(false, null));
+        }
         Engine engine = site.engine(tools, folder);
         List<Check> checks = new ArrayList<>(engine.checks());
         if (site.probe(tools, folder) instanceof LocalProbe
@@ -118,11 +124,14 @@ public record Provider(Tools tools, Path folder) {
 
     /** Spends a token and registers the nodes that pass their checks. Repeat it with the same token after any failure. */
     public Registration join(String url, String token, Site site, Listing listing) {
+        if (Head.of(folder).orElse(null) instanceof Head head) {
+            return head.join(folder, url, token, listing);
+        }
         Engine engine = site.engine(tools, folder);
         require(engine.checks());
         new GpuChoice(tools, folder).save(engine);
         Proofs.setSimulated(folder, listing.simulated());
-        if (engine.held().isEmpty() && !"servers".equals(site.engineName(folder))) {
+        if (engine.held().isEmpty()) {
             SelfTest.trial(site.trialEngine(tools, folder)).ifPresent(reason -> {
                 throw new UserError(ExitCode.UNAVAILABLE, reason + "; buyers' jobs would fail in the same way");
             });
@@ -141,15 +150,8 @@ public record Provider(Tools tools, Path folder) {
 
     private Registration enrol(String url, String token, Site site, Listing listing) {
         try (HttpRpc rpc = new HttpRpc(url)) {
-            Disk.folder(folder, "rwx------");
-            Optional<Membership> before = Disk.load(Membership.file(folder), Membership.class);
-            if (before.filter(old -> old.joined() != null && !old.url().equals(url))
-                    .isPresent()) {
-                throw new UserError(
-                        ExitCode.CONFLICT,
-                        folder + " belongs to a cluster at " + before.get().url() + "; give another --dir");
-            }
-            if (before.isEmpty() || site.engine(tools, folder).held().isEmpty()) {
+            Membership.requireVenue(Disk.folder(folder, "rwx------"), url);
+            if (site.engine(tools, folder).held().isEmpty()) {
                 Disk.write(Site.wholeCores(folder), "");
             }
             renewGrade(site);
@@ -167,24 +169,9 @@ public record Provider(Tools tools, Path folder) {
                         ExitCode.UNAVAILABLE,
                         "no node is graded and passes its checks; calx provider scan names the remedies");
             }
-            String secret = before.map(Membership::secret).orElseGet(Membership::newSecret);
-            Disk.save(
-                    Membership.file(folder),
-                    new Membership(
-                            url, secret, site, before.map(Membership::joined).orElse(null)));
-            AgentClient api = new AgentClient(rpc);
-            Enrolment.Joined joined = api.join(new Enrolment.Join(
-                    token,
-                    secret,
-                    Membership.key(folder).publicKey().hex(),
-                    listing.name(),
-                    listing.region(),
-                    site.engineName(folder),
-                    listing.interconnect(),
-                    listing.simulated()));
-            Disk.save(Membership.file(folder), new Membership(url, secret, site, joined));
-            List<Rejection> rejected = new ArrayList<>(
-                    new Link(rpc, rpc, secret, joined.clusterId(), Membership.key(folder)).register(nodes));
+            Membership membership = Membership.join(folder, url, token, site, listing);
+            Link link = membership.link(rpc, folder);
+            List<Rejection> rejected = new ArrayList<>(link.register(nodes));
             List<NodeSpec> accepted = nodes.stream()
                     .filter(node -> rejected.stream()
                             .noneMatch(rejection -> rejection.name().equals(node.name())))
@@ -195,7 +182,7 @@ public record Provider(Tools tools, Path folder) {
                     .forEach(check -> rejected.add(new Rejection(check.name(), check.found() + "; " + check.remedy())));
             changed.forEach((node, reason) -> rejected.add(new Rejection(node, reason)));
             graded.remember(accepted);
-            return new Registration(joined, accepted, rejected);
+            return new Registration(membership.joined(), accepted, rejected);
         }
     }
 
@@ -209,14 +196,16 @@ public record Provider(Tools tools, Path folder) {
         new Grader(tools, folder, site).renew(Long.MAX_VALUE);
     }
 
-    /** Makes this the head of some servers, and returns their measured interconnect. Internal: not a supported API. */
+    /** Makes this folder forward to some servers, and returns their first interconnect. Internal: not a supported API. */
     public String connectServers(List<String> servers, Path keyFile) {
-        return new ClusterSetup(tools, folder).connect(servers, keyFile);
+        new Head(servers, keyFile).save(folder);
+        return Clustering.UNMEASURED;
     }
 
     /** Runs this machine as a server of a cluster, until the process ends. Internal: not a supported API. */
     public void serve(int cores, String address, Path keyFile, Hypervisor.Mode vm, boolean hasRoce, Runnable onReady) {
-        new ClusterServer(tools, folder, cores).serve(address, keyFile, vm, hasRoce, onReady);
+        new ServerSetup(tools, folder).setAddress(address);
+        new ServedAgent(this, Site.local(cores)).prepare(vm, hasRoce).serve(address, keyFile, onReady);
     }
 
     /**
@@ -292,6 +281,10 @@ public record Provider(Tools tools, Path folder) {
 
     /** Asks the agent to put a repaired node back into service. */
     public void resume(String node) {
+        if (Head.of(folder).orElse(null) instanceof Head head) {
+            head.resume(node);
+            return;
+        }
         if (Membership.load(folder).site().engine(tools, folder).nodes().stream()
                 .noneMatch(each -> each.name().equals(node))) {
             throw new UserError(ExitCode.NOT_FOUND, "the engine has no node " + node);
@@ -328,39 +321,45 @@ public record Provider(Tools tools, Path folder) {
 
     /** Starts the agent on a thread. @param vacate whether closing it ends its leases; otherwise they wait for the next agent */
     public RunningAgent start(boolean vacate) {
-        Membership membership = Membership.load(folder);
-        return new RunningAgent(
-                this,
-                membership,
-                membership.site().engine(tools, folder),
-                membership.site().trialEngine(tools, folder),
-                vacate);
+        return start(vacate, null, null);
     }
 
     /** The same with jobs that may connect to the internet. @param blocked the provider's public networks, as CIDR */
     public RunningAgent startWithOutbound(boolean vacate, List<String> blocked) {
-        Membership membership = Membership.load(folder);
-        Engine engine = membership.site().engine(tools, folder);
-        if (membership.site().slurm() != null && !blocked.isEmpty()) {
+        if (Membership.load(folder).site().slurm() != null && !blocked.isEmpty()) {
             throw new UserError(
                     ExitCode.USAGE, "Slurm cannot enforce --block; block these networks in the nodes' firewall");
         }
         for (String network : blocked) {
-            if (!network.matches(
-                    "((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)(/(3[0-2]|[12]?\\d))?")) {
+            if (!network.matches(Networks.IPV4_PATTERN)) {
                 throw new UserError(
                         ExitCode.USAGE, "--block must be an IPv4 network such as 203.0.113.0/24, not " + network);
             }
         }
-        engine.allowOutbound(blocked);
-        require(engine.checks());
+        return start(vacate, blocked, null);
+    }
+
+    /** Without internet access for jobs, {@code blocked} is null. So is {@code peers}, unless the caller listens at the server's address. */
+    RunningAgent start(boolean vacate, List<String> blocked, PeerLink peers) {
+        Membership membership = Membership.load(folder);
+        if (Head.of(folder).orElse(null) instanceof Head head) {
+            return new RunningAgent(folder, head, new ServedAgent.Orders(vacate, blocked, StorageRules.load(folder)));
+        }
+        Engine engine = membership.site().engine(tools, folder);
         Engine trials = membership.site().trialEngine(tools, folder);
-        trials.allowOutbound(blocked);
-        return new RunningAgent(this, membership, engine, trials, vacate);
+        if (blocked != null) {
+            engine.allowOutbound(blocked);
+            require(engine.checks());
+            trials.allowOutbound(blocked);
+        }
+        return new RunningAgent(this, membership, engine, trials, vacate, peers);
     }
 
     /** Scans, and then runs a trial job on each node through the real engine. It needs no account, and idle machines. @param image null for none */
     public List<Check> selfTest(Site site, String image) {
+        if (Head.of(folder).orElse(null) instanceof Head head) {
+            return head.scan(new ServedAgent.Scan(true, image));
+        }
         List<Check> checks = new ArrayList<>(scan(site));
         Engine engine = site.trialEngine(tools, folder);
         if (engine.checks().stream().noneMatch(check -> check.status() == Check.Status.FAIL)) {

@@ -22,8 +22,9 @@ import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.internal.DriverRoot;
 import org.calx.provider.internal.challenge.Prover;
-import org.calx.provider.internal.cluster.ClusterEngine;
-import org.calx.provider.internal.cluster.ClusterSettings;
+import org.calx.provider.internal.cluster.LinkRate;
+import org.calx.provider.internal.cluster.PeerLink;
+import org.calx.provider.internal.network.ServerAddress;
 
 /** An agent on its own thread. A lock keeps a second one out of its folder. */
 public final class RunningAgent implements AutoCloseable {
@@ -40,14 +41,37 @@ public final class RunningAgent implements AutoCloseable {
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private Optional<ChallengeResponder> responder = Optional.empty();
 
-    RunningAgent(Provider provider, Membership membership, Engine engine, Engine trials, boolean vacate) {
+    /** What its thread does. */
+    private interface Work {
+        void run(HttpRpc rpc) throws IOException, InterruptedException;
+    }
+
+    /** A server listens at its address, unless {@code given} does. */
+    RunningAgent(
+            Provider provider, Membership membership, Engine engine, Engine trials, boolean vacate, PeerLink given) {
         proofs = new ProofSchedule(new Proofs(provider.tools(), trials, provider.folder()));
         new GpuChoice(provider.tools(), provider.folder()).save(engine);
-        FileChannel lock = lock(provider.folder());
+        Optional<String> address = new ServerAddress(provider.folder()).load().filter(_ -> given == null);
+        launch(provider.folder(), rpc -> {
+            try (PeerLink own = address.map(PeerLink::new).orElse(null)) {
+                run(provider, membership, engine, rpc, vacate, own == null ? given : own);
+            }
+        });
+    }
+
+    /** Runs the agents of a head's servers. */
+    RunningAgent(Path folder, Head head, ServedAgent.Orders orders) {
+        proofs = null;
+        launch(folder, rpc -> head.run(folder, orders, Membership.load(folder).link(rpc, folder), stop));
+    }
+
+    private void launch(Path folder, Work work) {
+        String url = Membership.load(folder).url();
+        FileChannel lock = lock(folder);
         Environment.start(Thread.ofPlatform().name("calx-agent").unstarted(() -> {
             try (lock;
-                    HttpRpc rpc = new HttpRpc(membership.url())) {
-                run(provider, membership, engine, rpc, vacate);
+                    HttpRpc rpc = new HttpRpc(url)) {
+                work.run(rpc);
             } catch (IOException | InterruptedException | RuntimeException e) {
                 LOG.log(Level.ERROR, "the agent has stopped", e);
                 ended.completeExceptionally(e);
@@ -57,7 +81,8 @@ public final class RunningAgent implements AutoCloseable {
         }));
     }
 
-    private void run(Provider provider, Membership membership, Engine engine, HttpRpc rpc, boolean vacate)
+    private void run(
+            Provider provider, Membership membership, Engine engine, HttpRpc rpc, boolean vacate, PeerLink peers)
             throws InterruptedException {
         Path folder = provider.folder();
         Site site = membership.site();
@@ -66,28 +91,24 @@ public final class RunningAgent implements AutoCloseable {
             Journal.noteBoot(folder, DriverRoot.bootId(provider.tools()));
             new GpuChoice(provider.tools(), folder).rememberDevices(site.cores());
         }
-        Link link = new Link(rpc, rpc, membership.secret(), membership.joined().clusterId(), Membership.key(folder));
-        Agent agent = new Agent(
-                engine,
-                engine instanceof ClusterEngine cluster
-                        ? new ClusterProbe(cluster)
-                        : site.probe(provider.tools(), folder),
-                link,
-                folder,
-                membership.joined().heartbeatS(),
-                Environment.clock());
-        Optional<Thread> attester = Optional.of(new Attester(rpc, membership.secret(), LocalEngine.NODE, Nvml.SYSTEM))
+        Link link = membership.link(rpc, folder);
+        Probe probe = site.probe(provider.tools(), folder);
+        Agent agent = new Agent(engine, probe, link, folder, membership.joined().heartbeatS(), Environment.clock());
+        if (peers != null) {
+            agent.ranks().listen(peers, engineLock);
+            LinkRate.listen(peers);
+        }
+        String node = new ServerAddress(folder).node();
+        Optional<Thread> attester = Optional.of(new Attester(rpc, membership.secret(), node, Nvml.SYSTEM))
                 .filter(_ -> engine instanceof LocalEngine
                         && engine.nodes().getFirst().gpus() > 0)
                 .map(Attester::start);
         Thread heartbeats =
                 agent.nodes().heartbeats().start(link, membership.joined().heartbeatS());
-        // An agent that vacates, such as the demo's, is a guest on a machine with other work.
-        if (!vacate && engine instanceof LocalEngine local) {
+        // A lone agent that vacates, such as the demo's, is a guest on a machine with other work.
+        if ((!vacate || peers != null) && engine instanceof LocalEngine local) {
             Prover prover = new LocalProver(provider.tools(), folder, site, local);
-            responder = Optional.of(new ChallengeResponder(link, Map.of(LocalEngine.NODE, prover)));
-        } else if (engine instanceof ClusterEngine cluster) {
-            responder = Optional.of(new ChallengeResponder(link, cluster.provers()));
+            responder = Optional.of(new ChallengeResponder(link, Map.of(node, prover)));
         }
         try (agent;
                 proofs;
@@ -95,7 +116,7 @@ public final class RunningAgent implements AutoCloseable {
                     agent.stamps().requireCurrent(link, session.leaseId());
                     return sshd(engine, session);
                 })) {
-            serve(agent, relay, engine, provider, site, link, vacate);
+            serve(agent, relay, engine, provider, site, vacate);
         } finally {
             attester.ifPresent(Thread::interrupt);
             heartbeats.interrupt();
@@ -110,8 +131,7 @@ public final class RunningAgent implements AutoCloseable {
         }
     }
 
-    private void serve(
-            Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, Link link, boolean vacate)
+    private void serve(Agent agent, RelayLink relay, Engine engine, Provider provider, Site site, boolean vacate)
             throws InterruptedException {
         long renewalNs = Environment.nanoTime();
         long retryNs = renewalNs;
@@ -142,9 +162,6 @@ public final class RunningAgent implements AutoCloseable {
                 retryNs = Environment.nanoTime() + (isProven && !agent.nodes().hasVoided() ? 0 : RETRY_NS);
             }
             synchronized (engineLock) {
-                if (engine instanceof ClusterEngine cluster && !isBusy(agent)) {
-                    followServers(agent, cluster, provider.folder(), link);
-                }
                 agent.cycle();
                 responder.ifPresent(ChallengeResponder::start);
                 responder.ifPresent(each -> each.follow(agent.nodes()));
@@ -157,18 +174,10 @@ public final class RunningAgent implements AutoCloseable {
         } while (!Waits.await(stop, agent.isHurried() ? SHORT_PAUSE_MS : PAUSE_MS, TimeUnit.MILLISECONDS));
         relay.close();
         for (int cycles = 0; vacate && !agent.isIdle() && cycles < MAX_VACATE_CYCLES; cycles++) {
-            agent.vacate();
+            synchronized (engineLock) {
+                agent.vacate();
+            }
             Waits.sleep(SHORT_PAUSE_MS);
-        }
-    }
-
-    /** Follows a {@code join} that has changed the list of servers. */
-    private void followServers(Agent agent, ClusterEngine cluster, Path folder, Link link) {
-        if (cluster.follow(ClusterSettings.load(folder).orElseThrow())) {
-            agent.forgetFeatures();
-            agent.nodes().forgetInventory();
-            responder.ifPresent(ChallengeResponder::close);
-            responder = Optional.of(new ChallengeResponder(link, cluster.provers()));
         }
     }
 

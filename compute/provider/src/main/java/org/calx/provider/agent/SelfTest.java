@@ -29,13 +29,10 @@ import org.calx.provider.engine.Run;
 import org.calx.provider.engine.Trial;
 import org.calx.provider.internal.CudaProbe;
 
-/** Rents whole nodes from their engine as a buyer would, and runs a job on them. @param image null for the provider's own environment */
-record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long leaseId) {
+/** Rents a whole node from its engine as a buyer would, and runs a job on it. @param image null for the provider's own environment */
+record SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
     /** Above every lease of a venue. */
     static final long LEASE_ID = 999_999_999_999L;
-
-    /** Has no units, like access to a disk, so that it can run beside tenants. */
-    static final long SHARING_LEASE_ID = 999_999_999_990L;
 
     /** Enough to pull an image of several gigabytes. */
     private static final long MAX_S = 3_600;
@@ -62,10 +59,6 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
 
     SelfTest(Engine engine, Engine.Node node, String image) {
         this(engine, node, image, LEASE_ID);
-    }
-
-    SelfTest(Engine engine, Engine.Node node, String image, long leaseId) {
-        this(engine, List.of(node), image, leaseId);
     }
 
     /** Why a trial job fails on the first node that is up; empty if it passes. The engine must be idle. */
@@ -177,10 +170,8 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
         Assignment lease = new Assignment(
                 leaseId,
                 "selftest",
-                nodes.getFirst().gpus() > 0 ? "GPU" : Enrolment.CPU,
-                nodes.stream()
-                        .map(node -> new Slot(node.name(), leaseId == SHARING_LEASE_ID ? 0 : units(node)))
-                        .toList(),
+                node.gpus() > 0 ? "GPU" : Enrolment.CPU,
+                List.of(new Slot(node.name(), units(node))),
                 nowS,
                 nowS + 2 * maxS,
                 false,
@@ -202,7 +193,6 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
     }
 
     private List<Check> checks(Optional<String> failure, String output) {
-        Engine.Node node = nodes.getFirst();
         Check job = Check.require(
                 node.name() + " trial job",
                 failure.isEmpty(),
@@ -252,8 +242,7 @@ record SelfTest(Engine engine, List<Engine.Node> nodes, String image, long lease
                 if (live.isEmpty()) {
                     engine.release(leaseId);
                 } else if (System.nanoTime() - deadlineNs > 0) {
-                    throw new ToolException(
-                            "the trial job on " + nodes.getFirst().name() + " does not stop");
+                    throw new ToolException("the trial job on " + node.name() + " does not stop");
                 }
             } catch (ToolException e) {
                 if (System.nanoTime() - deadlineNs > 0) {

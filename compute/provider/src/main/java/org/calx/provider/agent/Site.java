@@ -4,6 +4,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.calx.app.ExitCode;
+import org.calx.app.UserError;
+import org.calx.grid.protocol.internal.Clustering;
 import org.calx.provider.Check;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
@@ -14,8 +17,6 @@ import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
 import org.calx.provider.engine.slurm.SlurmEngine;
 import org.calx.provider.engine.slurm.SlurmSettings;
-import org.calx.provider.internal.cluster.ClusterEngine;
-import org.calx.provider.internal.cluster.ClusterSettings;
 
 /**
  * The machines that a provider rents out. With neither {@code slurm} nor {@code kubernetes}, it is this machine.
@@ -41,8 +42,8 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     String engineName(Path folder) {
-        if (Disk.exists(ClusterSettings.file(folder))) {
-            return "servers";
+        if (Disk.exists(Head.file(folder))) {
+            return Clustering.ENGINE;
         }
         return slurm != null ? "slurm" : kubernetes != null ? "kubernetes" : "local";
     }
@@ -77,9 +78,8 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     private Engine engine(Tools tools, Path folder, Path leases) {
-        Optional<ClusterSettings> cluster = ClusterSettings.load(folder);
-        if (cluster.isPresent()) {
-            return new ClusterEngine(tools, folder.resolve("leases"), cluster.get());
+        if (Disk.exists(Head.file(folder))) {
+            throw new UserError(ExitCode.USAGE, folder + " only forwards to servers; run this on one of them");
         }
         if (slurm != null) {
             return new SlurmEngine(tools, leases, slurm);
@@ -90,9 +90,6 @@ public record Site(int cores, SlurmSettings slurm, KubernetesSettings kubernetes
     }
 
     Probe probe(Tools tools, Path folder) {
-        if (Disk.exists(ClusterSettings.file(folder))) {
-            return new ClusterProbe((ClusterEngine) engine(tools, folder));
-        }
         return telemetry != null ? new FolderProbe(telemetry) : new LocalProbe(tools, folder, cores > 0);
     }
 }

@@ -13,15 +13,26 @@ import org.calx.grid.protocol.Work.JobOrder;
 import org.calx.grid.protocol.Work.Slot;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.internal.cluster.Ranks;
 
 /** Gives a lease's waiting jobs to the engine, in the order of their priority. @param saving saves the journal */
 record Submissions(
-        Jobs jobs, Outputs outputs, Journal journal, Map<Long, Syncing.Details> details, Runnable saving, long nowS) {
+        Jobs jobs,
+        Ranks ranks,
+        Outputs outputs,
+        Journal journal,
+        Map<Long, Syncing.Details> details,
+        Runnable saving,
+        long nowS) {
     /** A rank is a Unix time and lowest first; a priority is 32 bits and highest first. */
     private static final long MAX_PRIORITY = 4_000_000_000L;
 
     void submit(Assignment lease, List<JobOrder> orders, List<Run> runs) {
-        Set<JobKey> submitted = runs.stream().map(Run::job).collect(Collectors.toSet());
+        Set<JobKey> submitted = runs.stream()
+                .map(Run::job)
+                // The journal lacks a job that began under a head.
+                .filter(job -> journal.attempts().containsKey(job.name()))
+                .collect(Collectors.toSet());
         List<JobOrder> waiting = orders.stream()
                 .filter(order -> order.leaseId() == lease.leaseId() && !submitted.contains(JobKey.of(order)))
                 // An attempt that was wiped with its lease while the venue was away must not run twice.
@@ -31,6 +42,7 @@ record Submissions(
                 .toList();
         for (JobOrder order : waiting) {
             Optional<Syncing.Details> needs = Optional.ofNullable(details.get(order.jobId()));
+            ranks.expect(JobKey.of(order));
             needs.ifPresent(each -> outputs.expect(order, each));
             journal.attempts()
                     .put(
@@ -42,7 +54,8 @@ record Submissions(
                                             || needs.filter(each -> each.hasFiles()
                                                             || each.image().isPresent())
                                                     .isPresent(),
-                                    needs.filter(Syncing.Details::hasResults).isPresent()));
+                                    needs.filter(Syncing.Details::hasResults).isPresent()
+                                            && !ranks.isLater(JobKey.of(order))));
         }
         if (!waiting.isEmpty()) {
             // A run that the journal does not know could not be billed.

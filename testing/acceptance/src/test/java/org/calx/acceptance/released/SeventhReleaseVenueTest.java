@@ -6,8 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.assertj.core.api.AutoCloseableSoftAssertions;
-import org.calx.provider.Disk;
-import org.calx.provider.internal.cluster.ClusterSettings;
+import org.calx.app.ExitCode;
 import org.calx.testkit.client.TestClient;
 import org.calx.testkit.process.Launcher;
 import org.calx.testkit.process.Running;
@@ -57,8 +56,6 @@ class SeventhReleaseVenueTest extends KilledVenueBase {
     @ParameterizedTest
     @CsvSource({
         "provider.zip, journal.json, agent.Journal",
-        "provider.zip, leases/6/calx-6-5-1/gang.json, internal.cluster.Gang",
-        "servers.zip, server1/lease-6.json, internal.cluster.ServerSession$Held",
         "servers.zip, server1/leases/6/holding.json, engine.local.Holding"
     })
     void theClustersFilesLoseNothing(String zip, String file, String type) throws IOException, ClassNotFoundException {
@@ -66,17 +63,13 @@ class SeventhReleaseVenueTest extends KilledVenueBase {
     }
 
     @Test
-    void theHeadKeepsItsServersAndTheIdThatTheyObey() throws IOException {
+    void theHeadStillKnowsItsServers() throws IOException {
         Path head = release.unpack("provider.zip", folder);
-        Path server = release.unpack("servers.zip", temporary).resolve("server1");
 
-        ClusterSettings settings =
-                Disk.load(ClusterSettings.file(head), ClusterSettings.class).orElseThrow();
-
-        assertThat(settings.servers()).containsExactly("10.77.0.1:21400", "10.77.0.2:21400");
-        assertThat(settings.keyFile()).hasFileName("cluster.key");
-        assertThat(settings.features()).contains("files", "image", "ranks", "s3", "volumes");
-        assertThat(Disk.load(server.resolve("head.json"), String.class)).contains(settings.headId());
+        try (Running resume = Launcher.start(Map.of(), "provider", "resume", "10.77.0.3", "--dir", head.toString())) {
+            assertThat(resume.exitCode()).isEqualTo(ExitCode.NOT_FOUND);
+            assertThat(resume.errors().toString()).contains("no node 10.77.0.3");
+        }
     }
 
     private void assertWorksOn() throws IOException, InterruptedException {

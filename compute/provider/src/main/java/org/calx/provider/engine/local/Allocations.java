@@ -16,6 +16,7 @@ import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
 import org.calx.provider.engine.Engine;
 import org.calx.provider.engine.Trial;
+import org.calx.provider.internal.network.ServerAddress;
 
 /**
  * Decides which of the machine's GPUs or cores each lease has.
@@ -31,7 +32,7 @@ record Allocations(Machine machine, GpuReset reset, Path folder, Set<Integer> av
         Optional<String> drained = Disk.text(folder.resolve("drained"))
                 .or(() -> reset.failures().values().stream().findFirst());
         return new Engine.Node(
-                LocalEngine.NODE,
+                new ServerAddress(folder.getParent()).node(),
                 machine.gpus().size(),
                 machine.cores().size(),
                 machine.memoryMib(),

@@ -10,6 +10,7 @@ import org.calx.provider.Tools;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.internal.network.PrivateNetwork;
 import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.network.ServerAddress;
 
 /**
  * The {@link Outbound} networks of a lease. Each job has its own, so that a port, and so a URL, belongs to one job.
@@ -51,7 +52,8 @@ record JobNetworks(Tools tools, Path home) {
         return Disk.load(setting(), String[].class).flatMap(blocked -> {
             runs().filter(other -> !other.isRunning()).forEach(this::close);
             Outbound outbound = new Outbound(tools, Disk.folder(run.folder(), "rwx------"));
-            outbound.open(List.of(blocked));
+            List<String> servers = new ServerAddress(home.getParent().getParent()).closedNetworks();
+            outbound.open(Stream.concat(Stream.of(blocked), servers.stream()).toList());
             return outbound.namespace();
         });
     }

@@ -12,6 +12,7 @@ import org.calx.provider.engine.Engine.StoredDisk;
 import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Scratch;
+import org.calx.provider.internal.network.ServerAddress;
 
 /**
  * The disks that outlive leases. Each is a file system in a sparse file, with a working folder and an image's writable layer.
@@ -173,7 +174,7 @@ record LastingDisks(Tools tools, Containers containers, Path leases) {
                         .map(label -> new StoredDisk(
                                 id,
                                 label.tenant(),
-                                LocalEngine.NODE,
+                                new ServerAddress(folder().getParent()).node(),
                                 label.sizeBytes(),
                                 volume(id).allocatedBytes(),
                                 isAttached(label))))

@@ -38,7 +38,7 @@ import org.calx.provider.internal.gpu.GpuControl;
  * in a {@link Sandbox}. Without root it has the sandbox alone.
  */
 public final class LocalEngine implements Engine {
-    /** The name of the only node. */
+    /** The name of the only node. A server of a cluster is named by its address instead. */
     public static final String NODE = "local";
 
     private final Tools tools;

@@ -11,6 +11,9 @@ import org.calx.provider.Check;
 import org.calx.provider.Tools;
 import org.calx.provider.internal.OpenSsh;
 import org.calx.provider.internal.OwnKernel;
+import org.calx.provider.internal.network.RdmaAdapters;
+import org.calx.provider.internal.network.ServerAddress;
+import org.calx.provider.internal.network.VerbsLibraries;
 import org.calx.provider.internal.vm.Hypervisor;
 
 /** What jobs may use on this machine, whose leases are in {@code folder}. */
@@ -47,6 +50,15 @@ record LocalFeatures(Tools tools, Machine machine, ImageCache images, GpuReset r
         if (hypervisor.isEmulated()) {
             features.add(Hypervisor.EMULATED_FEATURE);
         }
+        if (!features.contains(Syncing.OWN_KERNEL) && hasRdma()) {
+            features.add(Syncing.RDMA);
+        }
         return features;
+    }
+
+    private boolean hasRdma() {
+        return new ServerAddress(folder.getParent()).load().isPresent()
+                && !new RdmaAdapters(tools, folder.getParent()).devices().isEmpty()
+                && VerbsLibraries.areIn(Path.of("/"));
     }
 }

@@ -1,2 +1,2 @@
-/** Plain servers as one cluster: each serves its own engine, and one agent, the head, drives them all. */
+/** Jobs that span the servers of a cluster, each of which has an agent of its own. */
 package org.calx.provider.internal.cluster;

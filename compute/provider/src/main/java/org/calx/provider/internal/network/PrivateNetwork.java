@@ -21,9 +21,6 @@ public record PrivateNetwork(int id, int port, List<String> hosts, int rank) {
     /** Its file among those of a job. */
     public static final String FILE = "network.json";
 
-    public static final int MAX_ID = (1 << 24) - 1;
-    public static final int MAX_NODES = 250;
-
     private static final String INTERFACE = "calx0";
     private static final String SUBNET = "10.0.4.";
     private static final int HEADER_BYTES = 50;

@@ -9,61 +9,130 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
-import java.util.function.Supplier;
-import org.calx.api.client.SigningKey;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Work.Assignment;
+import org.calx.grid.protocol.Work.Metering;
+import org.calx.grid.protocol.Work.Slot;
+import org.calx.grid.protocol.internal.Clustering;
+import org.calx.grid.state.Digests;
 import org.calx.provider.Disk;
 import org.calx.provider.Tools;
 import org.calx.provider.engine.Engine;
+import org.calx.provider.engine.Job;
+import org.calx.provider.engine.Run;
 import org.calx.provider.engine.local.LocalEngine;
 import org.calx.provider.engine.local.Machine;
-import org.calx.provider.grade.Measurement;
+import org.calx.provider.internal.network.ServerAddress;
 import org.calx.testkit.process.Poll;
 
-/** Two real servers on a cable, each on threads in a network namespace of its own. The head shares that of the first. */
-final class TwoServers implements ServerHardware {
+/** The engines and ranks of two real servers on a cable, each on a thread in a network namespace of its own. */
+final class TwoServers implements AutoCloseable {
     static final List<String> NODES = List.of("10.77.0.1", "10.77.0.2");
-
+    private static final List<String> ADDRESSES =
+            NODES.stream().map(node -> node + ":7400").toList();
     private static final int CLONE_NEWNET = 0x40000000;
 
-    private TwoServers() {}
+    final Server first;
+    final Server second;
 
-    /** Starts the servers, runs a test as their head, and releases its leases. */
-    static void run(Tools tools, Path folder, Machine machine, Consumer<Supplier<Engine>> test) throws Exception {
-        Path key = folder.resolve("key");
-        SigningKey.open(key);
-        List<String> addresses = NODES.stream().map(node -> node + ":7400").toList();
-        Supplier<Engine> head = () ->
-                new ClusterEngine(tools, folder.resolve("head"), new ClusterSettings(addresses, key, "head", Set.of()));
-        try (ExecutorService first = Executors.newSingleThreadExecutor();
-                ExecutorService second = Executors.newSingleThreadExecutor()) {
-            first.submit(TwoServers::enterNewNamespace).get();
-            String peer = second.submit(TwoServers::enterNewNamespace).get();
-            first.submit(() -> tools.run(
-                            List.of("ip", "-batch", "-"), "link add eth0 type veth peer eth0 netns " + peer + "\n"))
-                    .get();
-            first.submit(() -> serve(tools, folder, machine, NODES.getFirst())).get();
-            second.submit(() -> serve(tools, folder, machine, NODES.getLast())).get();
+    /** What an agent has for a job's ranks. */
+    static final class Server {
+        final Path folder;
+        final Engine engine;
+        private final ExecutorService thread = Executors.newSingleThreadExecutor();
+        private final String node;
+        private PeerLink link;
+        private Ranks ranks;
+
+        Server(Tools tools, Path parent, Machine machine, String node) {
+            this.node = node;
+            folder = Disk.folder(parent.resolve(node), "rwx------");
+            Disk.write(new ServerAddress(folder).file(), node + ":7400");
+            engine = new LocalEngine(tools, folder.resolve("leases"), machine, 1L << 30);
+        }
+
+        <T> T call(Callable<T> work) {
             try {
-                first.submit(() -> test.accept(head)).get();
-            } finally {
-                first.submit(() -> releaseAll(head.get(), folder)).get();
+                return thread.submit(work).get();
+            } catch (InterruptedException | ExecutionException e) {
+                throw new IllegalStateException(e);
             }
+        }
+
+        void run(Runnable work) {
+            call(Executors.callable(work));
+        }
+
+        /** As a new agent does, it knows only what is in its folder. */
+        void restart() {
+            Optional.ofNullable(ranks).ifPresent(Ranks::close);
+            link = link == null ? call(() -> new PeerLink(node + ":7400")) : link;
+            ranks = new Ranks(engine, folder);
+            ranks.listen(link, engine);
+        }
+
+        Assignment lease(long leaseId, int cores) {
+            List<Slot> slots = List.of(new Slot(node, cores));
+            return new Assignment(
+                    leaseId, "tenant" + leaseId, Enrolment.CPU, slots, 0, Long.MAX_VALUE, false, Metering.JOB);
+        }
+
+        void submit(Job job, int cores, String image) {
+            ranks.setPlanned(List.of(new Clustering.Gang(
+                    job.key().jobId(), ADDRESSES, Digests.hex(job.key().name()))));
+            ranks.expect(job.key());
+            Poll.slowlyUntil(
+                    node + " has the job",
+                    () -> call(() -> engine.submit(lease(job.key().leaseId(), cores), job, image)));
+        }
+
+        /** One cycle of its agent, whose rank 0 has yet to pack. */
+        List<Run> runs() {
+            return call(() -> ranks.join(engine.runs(), _ -> false, _ -> true));
+        }
+
+        void release(long leaseId) {
+            Poll.slowlyUntil(
+                    "the lease's jobs have ended",
+                    () -> call(() -> {
+                        List<Run> live = engine.runs().stream()
+                                .filter(run -> run.job().leaseId() == leaseId && !run.hasEnded())
+                                .toList();
+                        live.forEach(run -> engine.cancel(run.job()));
+                        return live.isEmpty();
+                    }));
+            run(() -> engine.release(leaseId));
+            runs();
         }
     }
 
-    private static void releaseAll(Engine engine, Path folder) {
-        engine.held().forEach(engine::release);
-        Poll.slowlyUntil(
-                "the servers hold nothing",
-                () -> engine.runs().isEmpty()
-                        && NODES.stream().allMatch(node -> Placements.leasesIn(folder.resolve(node + "/leases"))
-                                .isEmpty()));
+    TwoServers(Tools tools, Path folder, Machine machine) {
+        first = new Server(tools, folder, machine, NODES.getFirst());
+        second = new Server(tools, folder, machine, NODES.getLast());
+        first.call(TwoServers::enterNewNamespace);
+        String peer = second.call(TwoServers::enterNewNamespace);
+        List<String> ip = List.of("ip", "-batch", "-");
+        first.call(() -> tools.run(ip, "link add eth0 type veth peer eth0 netns " + peer + "\n"));
+        for (Server server : both()) {
+            server.call(() ->
+                    tools.run(ip, "link set lo up\nlink set eth0 up\naddress add " + server.node + "/24 dev eth0\n"));
+            server.restart();
+        }
+    }
+
+    List<Server> both() {
+        return List.of(first, second);
+    }
+
+    /** Runs a cycle on each, and returns rank 0's runs. */
+    List<Run> runs() {
+        second.runs();
+        return first.runs();
     }
 
     /** Returns the thread's id, by which {@code ip} finds the namespace. */
@@ -83,45 +152,13 @@ final class TwoServers implements ServerHardware {
                 .toString();
     }
 
-    private static void serve(Tools tools, Path folder, Machine machine, String node) {
-        tools.run(
-                List.of("ip", "-batch", "-"),
-                "link set lo up\nlink set eth0 up\naddress add " + node + "/24 dev eth0\n");
-        Path own = Disk.folder(folder.resolve(node), "rwx------");
-        ServerListener listener = new ServerListener(
-                new LocalEngine(tools, own.resolve("leases"), machine, 1L << 30), new TwoServers(), null, own);
-        CompletableFuture<Void> ready = new CompletableFuture<>();
-        Wire.inBackground(() -> {
-            try {
-                listener.serve(
-                        ClusterSettings.address(node + ":7400"), folder.resolve("key"), () -> ready.complete(null));
-            } catch (IOException e) {
-                ready.completeExceptionally(e);
-            }
-        });
-        ready.join();
-    }
-
     @Override
-    public Telemetry telemetry() {
-        return new Telemetry(List.of(), List.of(), null);
-    }
-
-    @Override
-    public Optional<Measurement> measurement() {
-        return Optional.empty();
-    }
-
-    @Override
-    public void measure(long dueS) {}
-
-    @Override
-    public String processor() {
-        return "amd64";
-    }
-
-    @Override
-    public Set<String> provenFeatures() {
-        return Set.of();
+    public void close() throws IOException {
+        for (Server server : both()) {
+            server.engine.held().forEach(server::release);
+            server.ranks.close();
+            server.link.close();
+            server.thread.close();
+        }
     }
 }

@@ -152,6 +152,8 @@ public final class MachinesArea implements Area {
         Stream.of("open_ssh", "open_job_ssh", "open_terminal", "agent_open_relay")
                 .forEach(name ->
                         reasons.put(Actions.fullName(name), "SSH and the relay need real processes and sockets"));
+        Stream.of("agent_join_server", "agent_sync_server")
+                .forEach(name -> reasons.put(Actions.fullName(name), "servers call each other over real sockets"));
         Stream.of("agent_get_nonce", "agent_attest", "forget_attestation")
                 .forEach(name -> reasons.put(Actions.fullName(name), "simulated GPUs have no certificates"));
 

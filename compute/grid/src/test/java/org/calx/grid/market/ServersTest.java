@@ -1,0 +1,249 @@
+package org.calx.grid.market;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.HOUR;
+import static org.calx.grid.Market.RIVAL;
+import static org.calx.grid.Market.SELLER;
+import static org.calx.grid.Market.h100;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.calx.api.client.SigningKey;
+import org.calx.grid.MarketTestBase;
+import org.calx.grid.api.Billing.ReportPage;
+import org.calx.grid.api.Billing.SignedReport;
+import org.calx.grid.api.Renting.LeaseId;
+import org.calx.grid.api.Renting.Tier;
+import org.calx.grid.api.Tasks;
+import org.calx.grid.protocol.Enrolment;
+import org.calx.grid.protocol.Health;
+import org.calx.grid.protocol.Signatures;
+import org.calx.grid.protocol.Storing;
+import org.calx.grid.protocol.Syncing;
+import org.calx.grid.protocol.Usage;
+import org.calx.grid.protocol.Work;
+import org.calx.grid.protocol.internal.Clustering;
+import org.calx.grid.state.Digests;
+import org.calx.service.method.Caller;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
+
+/** A cluster whose servers each have an agent. They speak only the agents' protocol, and have eight H100 at 2.00. */
+class ServersTest extends MarketTestBase {
+    private static final List<String> FEATURES = List.of(Syncing.SSH, Syncing.IMAGE, Syncing.DISKS);
+
+    private String token;
+    private Server first;
+    private Server second;
+
+    private final class Server {
+        final String node;
+        final String secret;
+        final SigningKey key = SigningKey.generate();
+        final long clusterId;
+        List<String> features = FEATURES;
+        List<Syncing.Fault> faults = List.of();
+        Optional<Long> bitsPerS = Optional.empty();
+
+        Server(int number, String token, String cluster) {
+            node = "10.1.0." + number;
+            secret = Digests.hex(key.publicKey().hex());
+            Enrolment.Join join =
+                    new Enrolment.Join(token, secret, key.publicKey().hex(), cluster, "DE", "local", "none", true);
+            Clustering.JoinServer request =
+                    new Clustering.JoinServer(join, node + ":7400", List.of("203.0.113." + number + "/32"));
+            clusterId = call("join_server", request, Enrolment.Joined.class).clusterId();
+            Optional<BigDecimal> none = Optional.empty();
+            Enrolment.Grade grade = new Enrolment.Grade(
+                    Enrolment.GradeClass.A, 1, BigDecimal.ONE, none, none, none, market.nowS, market.nowS + 99 * HOUR);
+            List<String> uuids =
+                    IntStream.range(0, 8).mapToObj(gpu -> secret + gpu).toList();
+            Enrolment.NodeSpec spec = new Enrolment.NodeSpec(node, "H100", 8, Optional.empty(), uuids, grade);
+            market.agents.register(new Enrolment.Register(secret, List.of(Signatures.sign(key, clusterId, spec))));
+            market.agents.setPrice(
+                    new Enrolment.SetPrice(secret, new Enrolment.Price("H100", BigDecimal.TWO, false, none, 0)));
+            sync();
+        }
+
+        Clustering.ServerSynced sync() {
+            Clustering.SyncServer request =
+                    new Clustering.SyncServer(new Syncing.Sync(secret, 0, faults, features), bitsPerS);
+            Clustering.ServerSynced answer = call("sync_server", request, Clustering.ServerSynced.class);
+            Health.NodeHealth health = Health.NodeHealth.of(node, Health.NodeState.HEALTHY, null);
+            market.agents.heartbeat(new Health.Heartbeat(secret, List.of(health)));
+            return answer;
+        }
+
+        Work.Plan plan() {
+            return sync().synced().update().plan().orElseThrow();
+        }
+
+        /** All reports of one time have the same sequence. */
+        void meter(long leaseId, long fromS) {
+            Usage.Report report = new Usage.Report(
+                    market.nowS,
+                    List.of(new Usage.Interval(leaseId, node, fromS, market.nowS, 8, Optional.empty())),
+                    List.of(new Usage.Complete(leaseId, market.nowS)));
+            market.agents.reportUsage(new Usage.ReportUsage(secret, report, Signatures.sign(key, clusterId, report)));
+        }
+
+        List<Storing.KeptDisk> syncDisks(List<Long> present) {
+            return call("sync_disks", new Storing.SyncDisks(secret, present), Storing.DiskPlan.class)
+                    .kept();
+        }
+    }
+
+    @BeforeEach
+    void joinTwo() {
+        token = token(SELLER);
+        first = new Server(1, token, "pod");
+        second = new Server(2, token, "pod");
+    }
+
+    private String token(int account) {
+        return market.call(account, "create_join_token", Map.of(), JsonNode.class)
+                .get("token")
+                .asString();
+    }
+
+    private <T> T call(String method, Object params, Class<T> result) {
+        return market.as(Caller.ANONYMOUS).call("public/grid.agent_" + method, params, result);
+    }
+
+    private long rent(int gpus) {
+        return market.rent(ALICE, h100(gpus, 1, Tier.STANDARD)).leaseId();
+    }
+
+    private JsonNode offer() {
+        return market.list("get_prices", Map.of(), JsonNode.class).getFirst();
+    }
+
+    @Test
+    void aTokenJoinsOnlyOneNameAndANameOnlyOneAccount() {
+        assertThat(second.clusterId).isEqualTo(first.clusterId);
+        assertThat(new Server(3, token(SELLER), "pod").clusterId).isEqualTo(first.clusterId);
+        assertThat(new Server(4, token(RIVAL), "pod").clusterId).isNotEqualTo(first.clusterId);
+        assertThatThrownBy(() -> new Server(5, token, "other")).hasMessageContaining("the token is unknown");
+        assertThatThrownBy(() -> new Server(5, first.secret, "pod")).hasMessageContaining("the token is unknown");
+        assertThatThrownBy(() -> new Server(1, token, "pod")).hasMessageContaining("running server at 10.1.0.1");
+    }
+
+    @Test
+    void eachServerGetsItsOwnPartAndOneJobAtATime() {
+        long leaseId = rent(16);
+        Server third = new Server(3, token, "pod");
+        for (String id : List.of("1", "2")) {
+            market.call(
+                    ALICE, "submit_job", Map.of("request_id", id, "lease_id", leaseId, "command", id), JsonNode.class);
+        }
+        market.restart();
+
+        for (Server server : List.of(first, second)) {
+            assertThat(server.plan().leases().getFirst().slots()).containsExactly(new Work.Slot(server.node, 8));
+            assertThat(server.plan().jobs()).map(Work.JobOrder::command).containsExactly("1");
+        }
+        assertThat(first.sync().gangs()).isEqualTo(second.sync().gangs());
+        assertThat(first.sync().gangs().getFirst().servers()).containsExactly("10.1.0.1:7400", "10.1.0.2:7400");
+        assertThat(first.sync().networks()).contains("203.0.113.3/32");
+        assertThat(third.plan()).isEqualTo(new Work.Plan(List.of(), List.of()));
+        assertThat(third.sync().gangs()).isEmpty();
+    }
+
+    @Test
+    void eachServerSignsAndCompletesOnlyItsOwnUsage() {
+        long leaseId = rent(16);
+        long startS = market.nowS;
+        market.skip(HOUR);
+
+        first.meter(leaseId, startS);
+        assertThat(first.sync().synced().unreported()).isEmpty();
+        assertThat(second.sync().synced().unreported()).containsExactly(leaseId);
+        second.meter(leaseId, startS);
+        market.settle();
+
+        assertThat(market.gain(ALICE)).as("16 GPU-hours at 2.00").isEqualByComparingTo("-32");
+        assertThat(market.call(ALICE, "get_usage_reports", new LeaseId(leaseId), ReportPage.class)
+                        .reports())
+                .map(SignedReport::publicKey)
+                .containsExactlyInAnyOrder(
+                        first.key.publicKey().hex(), second.key.publicKey().hex());
+    }
+
+    @Test
+    void noServerIsPaidWhileOneCannotDeliverItsPart() {
+        long leaseId = rent(16);
+        long startS = market.nowS;
+        second.faults = List.of(new Syncing.Fault(leaseId, "its disk is full"));
+        second.sync();
+        first.sync();
+        market.skip(HOUR / 2);
+
+        first.meter(leaseId, startS);
+        market.skip(HOUR / 2);
+        market.skip(30 * HOUR);
+        market.settle();
+
+        assertThat(market.gain(ALICE)).isZero();
+    }
+
+    @Test
+    void aLoginReachesOnlyTheServerOfItsRank() {
+        long leaseId = rent(16);
+
+        market.call(ALICE, "open_ssh", new Tasks.OpenSsh(leaseId, "ssh-ed25519 AAAA", Optional.of(1)), JsonNode.class);
+
+        assertThat(first.sync().synced().sessions()).isEmpty();
+        assertThat(second.sync().synced().sessions()).hasSize(1);
+        Tasks.OpenSsh beyond = new Tasks.OpenSsh(leaseId, "ssh-ed25519 AAAA", Optional.of(2));
+        assertThatThrownBy(() -> market.call(ALICE, "open_ssh", beyond, JsonNode.class))
+                .hasMessageContaining("no rank 2");
+    }
+
+    @Test
+    void aServerDoesNotLoseTheDiskOfAnother() {
+        Map<String, Object> box =
+                Map.of("name", "box", "request_id", "1", "image", "example/torch", "model", "H100", "disk_gb", 10);
+        market.call(ALICE, "start_instance", box, JsonNode.class);
+        market.work();
+        Server owner = first.plan().leases().isEmpty() ? second : first;
+        List<Long> disk = List.of(owner.syncDisks(List.of()).getFirst().diskId());
+        owner.syncDisks(disk);
+
+        assertThat((owner == first ? second : first).syncDisks(List.of())).isEmpty();
+
+        market.work();
+        assertThat(owner.plan().jobs()).hasSize(1);
+    }
+
+    @Test
+    void offersStateTheSlowestLinkAndLeaveOutAServerThatLacksAFeature() {
+        assertThat(first.sync().peer()).contains("10.1.0.2:7400");
+        first.bitsPerS = Optional.of(9_490_000_000L);
+        second.bitsPerS = Optional.of(25_000_000_000L);
+        second.features = List.of(Syncing.SSH);
+
+        assertThat(first.sync().peer()).isEmpty();
+        second.sync();
+        market.skip(10);
+
+        assertThat(offer().get("interconnect").asString()).isEqualTo("tcp 9.4 Gbit/s");
+        assertThat(offer().get("available").asInt()).isEqualTo(8);
+    }
+
+    @Test
+    void aRemovedServerLosesItsAccessAndTheOtherKeepsIts() {
+        Map<String, Object> node = Map.of("cluster_id", first.clusterId, "node", first.node);
+
+        market.call(SELLER, "remove", node, JsonNode.class);
+        market.restart();
+
+        assertThatThrownBy(first::sync).hasMessageContaining("no server has this secret");
+        assertThat(second.plan().leases()).isEmpty();
+    }
+}
