@@ -119,7 +119,7 @@ record Head(List<String> servers, Path keyFile) {
             String key = ServedAgent.key(keyFile);
             return PeerLink.call(server, key, request, type, PeerLink.LONG, OutputStream.nullOutputStream());
         } catch (IOException e) {
-            throw new ToolException("call calx provider serve at " + server, e);
+            throw new ToolException("cannot call calx provider serve at " + server + ": " + e.getMessage());
         }
     }
 }
