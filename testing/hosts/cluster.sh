@@ -149,6 +149,8 @@ E
   while :; do sleep 1000 & wait; done
   ;;
 run)
+  # Outside the cluster's group, a database that is started here would starve beside the busy pods.
+  echo $$ >"$(head -1 "$dir/state/cgroups")/cgroup.procs"
   outer=$(cat "$dir/state/pid")
   exec nsenter --all --target "$(cut -d' ' -f1 "/proc/$outer/task/$outer/children")" --wd="$PWD" env -u http_proxy -u https_proxy -u HTTP_PROXY -u HTTPS_PROXY HOME="$dir/state" "$@"
   ;;
