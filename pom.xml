@@ -373,11 +373,25 @@
       </activation>
       <properties><test.compile.phase>none</test.compile.phase><test.phase>none</test.phase><maven.test.skip>true</maven.test.skip></properties>
     </profile>
-    <!-- Adds the source and Javadoc jars that a Maven repository serves beside each library. -->
+    <!-- Adds the licence to each library, and the source and Javadoc jars that a Maven repository serves beside it. -->
     <profile>
       <id>libraries</id>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>licence</id>
+                <phase>process-resources</phase>
+                <goals><goal>copy-resources</goal></goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                  <resources><resource><directory>${maven.multiModuleProjectDirectory}</directory><includes><include>LICENSE</include></includes></resource></resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.3.1</version>
             <executions><execution><goals><goal>jar-no-fork</goal></goals></execution></executions>

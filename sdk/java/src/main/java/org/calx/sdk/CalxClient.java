@@ -8,6 +8,7 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.concurrent.atomic.AtomicLong;
@@ -300,7 +301,7 @@ public final class CalxClient implements AutoCloseable {
         private HttpClient http;
 
         private Builder(String url) {
-            gateway = URI.create(url);
+            gateway = URI.create(Objects.requireNonNull(url, "the URL is null; it must be like https://HOST:PORT"));
             if (gateway.getHost() == null || !List.of("http", "https").contains(String.valueOf(gateway.getScheme()))) {
                 throw new IllegalArgumentException("the URL must be like https://HOST:PORT, not " + url);
             }

@@ -4,9 +4,9 @@ package org.calx.pricing.numeric;
  * Polynomials that the scalar and the vector kernel share, so that both give the same bits.
  *
  * <p>{@code ABOVE} and {@code BELOW}: numerator and denominator of Mills' ratio {@code R(x) = N(-x) / n(x)}, the rational
- * function of least relative error (9e-17) for 0 <= x <= 37.6, by Remez' exchange with 60 digits; all are positive, so nothing
- * cancels; beyond, the error grows to 2e-12. {@code EXP}: {@code e^r} for |r| <= ln(2) / 2, {@code DENSITY}:
- * {@code 2^r / sqrt(2 pi)} for |r| <= 1/2, and {@code LOG}: {@code 2 atanh(s) / s} as a polynomial in {@code s^2} for |s| <= 1/5,
+ * function of least relative error (9e-17) for 0 &le; x &le; 37.6, by Remez' exchange with 60 digits; all are positive, so nothing
+ * cancels; beyond, the error grows to 2e-12. {@code EXP}: {@code e^r} for |r| &le; ln(2) / 2, {@code DENSITY}:
+ * {@code 2^r / sqrt(2 pi)} for |r| &le; 1/2, and {@code LOG}: {@code 2 atanh(s) / s} as a polynomial in {@code s^2} for |s| &le; 1/5,
  * Chebyshev interpolants.
  */
 public final class Coefficients {

@@ -28,7 +28,7 @@ public final class Elementary {
         return Double.longBitsToDouble(Double.doubleToRawLongBits(x) + (octaves << 52));
     }
 
-    /** {@code octaves ln(2) + ln((1 + s) / (1 - s))} for |s| <= 1/5. */
+    /** {@code octaves ln(2) + ln((1 + s) / (1 - s))} for |s| &le; 1/5. */
     public static double logOf(double s, double octaves) {
         return Math.fma(octaves, LN2_HIGH, s * logSeries(s * s));
     }
@@ -44,7 +44,7 @@ public final class Elementary {
         return Math.fma(odd, w, even);
     }
 
-    /** {@code exp(x)} for -708 <= x <= 708. */
+    /** {@code exp(x)} for -708 &le; x &le; 708. */
     public static double exp(double x) {
         double shifted = Math.fma(x, LOG2_E, ROUNDER);
         double n = shifted - ROUNDER;
@@ -68,7 +68,7 @@ public final class Elementary {
         return Math.fma(odd, r, even);
     }
 
-    /** The standard normal density for |x| <= 37.5, as a power of two. */
+    /** The standard normal density for |x| &le; 37.5, as a power of two. */
     public static double density(double x) {
         double square = x * x;
         double shifted = Math.fma(square, -HALF_LOG2_E, ROUNDER);

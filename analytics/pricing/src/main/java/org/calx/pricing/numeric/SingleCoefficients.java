@@ -4,7 +4,7 @@ package org.calx.pricing.numeric;
  * Polynomials of single precision that a scalar and a vector kernel share, so that both give the same bits.
  *
  * <p>{@code MILLS}: Mills' ratio {@code N(-x) / n(x)} in powers of {@code 1 / (1 + MILLS_SCALE x)}, which gives N within 7.5e-8: Abramowitz and Stegun,
- * <i>Handbook of Mathematical Functions</i>, 26.2.17. {@code DENSITY}: {@code 2^r / sqrt(2 pi)} for |r| <= 1/2, a Chebyshev interpolant.
+ * <i>Handbook of Mathematical Functions</i>, 26.2.17. {@code DENSITY}: {@code 2^r / sqrt(2 pi)} for |r| &le; 1/2, a Chebyshev interpolant.
  */
 public final class SingleCoefficients {
     public static final float MILLS_SCALE = 0.2316419f;
