@@ -157,7 +157,7 @@ class LeasesTest extends VenueTestBase {
         venue.configureGrid("commission.percent = 2.5");
         rent(10);
         Grid grid = ((GridService) venue.grid.service).grid;
-        grid.transact(() -> grid.changed(grid.leases.get(1)).taxBps = null);
+        grid.transact(() -> grid.leases.get(1).taxBps = null);
         sell();
         run(14);
 

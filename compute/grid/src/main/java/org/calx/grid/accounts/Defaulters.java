@@ -45,9 +45,7 @@ public final class Defaulters {
         grid.onLoad(() -> grid.accounts.open().stream()
                 .filter(account -> account.closeOut != null)
                 .forEach(account -> accountIds.add(account.accountId)));
-        accountReports = new AccountReports(
-                grid,
-                grid.clock,
+        accountReports = new AccountReports(grid.clock,
                 grid.customers,
                 grid.accounts,
                 grid.nodes,
@@ -73,17 +71,17 @@ public final class Defaulters {
 
     private void advance(Account account) {
         if (account.closeOut == null) {
-            grid.changed(account).closeOut = new CloseOut();
+            account.closeOut = new CloseOut();
             account.closeOut.isStanding = true;
             account.closeOut.counterparties.addAll(accountReports.counterparties(account.accountId));
         }
         if (account.closeOut.isStanding && !canStand(account.accountId)) {
-            grid.changed(account).closeOut.endStanding();
+            account.closeOut.endStanding();
         }
         escrow.fileClaims(account);
         boolean isSettled = account.closeOut.isStanding || closeOut(account);
         if (!account.closeOut.isDone && isSettled && !isPaying(account.accountId)) {
-            grid.changed(account).closeOut.isDone = true;
+            account.closeOut.isDone = true;
         }
     }
 
@@ -133,7 +131,7 @@ public final class Defaulters {
 
     /** Debts that no finance service has paid or written off are claimed again. */
     private void end(Account account) {
-        CloseOut closeOut = grid.changed(account).closeOut;
+        CloseOut closeOut = account.closeOut;
         account.closeOut = null;
         account.defaultedS = 0;
         accountIds.remove(account.accountId);

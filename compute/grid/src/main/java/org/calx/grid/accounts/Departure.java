@@ -80,10 +80,10 @@ public record Departure(
         transactions.sql().update("DELETE FROM folder WHERE account = ?", accountId);
         transactions.sql().update("DELETE FROM join_token WHERE account = ?", accountId);
         if (customers.accounts().get(accountId) != null) {
-            eraseStored(transactions.changed(customers.account(accountId)));
+            eraseStored(customers.account(accountId));
         }
         for (long id : ids("job", accountId)) {
-            Job job = transactions.changed(workloads.jobs().find(id).orElseThrow());
+            Job job = workloads.jobs().find(id).orElseThrow();
             job.name = "erased";
             job.setup = "";
             job.command = "";
@@ -109,7 +109,7 @@ public record Departure(
         }
         for (long id : ids("instance", accountId)) {
             Instance instance =
-                    transactions.changed(workloads.instances().find(id).orElseThrow());
+                    workloads.instances().find(id).orElseThrow();
             instance.forget();
             instance.name = "erased";
             instance.image = "";
@@ -117,12 +117,12 @@ public record Departure(
         }
         for (long id : ids("deployment", accountId)) {
             Deployment service =
-                    transactions.changed(workloads.deployments().find(id).orElseThrow());
+                    workloads.deployments().find(id).orElseThrow();
             service.name = "erased";
             service.urlGrants = List.of();
         }
         for (long id : ids("cluster", accountId)) {
-            transactions.changed(clusters.require(id)).name = "cluster-" + id;
+            clusters.require(id).name = "cluster-" + id;
         }
         return new Erasure(
                 List.of("jobs' commands, variables, secrets, folders, outputs and logs", "clusters' names"),

@@ -60,7 +60,7 @@ public record StorageRent(
                         "the account lacks the cash or allowance for the storage that it has used");
             }
         }
-        transactions.changed(account).storagePlan = plan;
+        account.storagePlan = plan;
         applyCaps();
     }
 
@@ -117,7 +117,7 @@ public record StorageRent(
         }
         boolean isUnpaid = plan.billedS / DAY_S < clock.nowS() / DAY_S && !charge(account, plan);
         if (isUnpaid != plan.isUnpaid) {
-            transactions.changed(account).storagePlan.isUnpaid = isUnpaid;
+            account.storagePlan.isUnpaid = isUnpaid;
         }
         return isUnpaid;
     }
@@ -138,7 +138,6 @@ public record StorageRent(
     /** Hours in which the service or its storage was away are free. */
     private void meter(Account account, StoragePlan plan) {
         long seconds = Math.clamp(clock.nowS() - plan.meteredS, 0, Amounts.HOUR_S);
-        transactions.changed(account);
         boolean mayBeCharged = lastLossS() >= plan.meteredS;
         plan.meteredS = clock.nowS();
         if (mayBeCharged) {
@@ -170,7 +169,6 @@ public record StorageRent(
             }
             sale.post(journal, new Period(plan.billedS, plan.meteredS, plan.unbilledGbS));
         }
-        transactions.changed(account);
         plan.unbilledGbS = 0;
         plan.billedS = plan.meteredS;
         return true;

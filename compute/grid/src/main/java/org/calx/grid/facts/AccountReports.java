@@ -25,7 +25,6 @@ import org.calx.grid.state.parts.ContractValue;
 import org.calx.grid.state.parts.ContractValues;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.facts.EstateFacts.AccountReport;
 import org.calx.service.facts.EstateFacts.BookedHours;
 import org.calx.service.facts.EstateFacts.EstateQuery;
@@ -33,9 +32,7 @@ import org.calx.service.facts.EstateFacts.Owed;
 import org.calx.service.facts.EstateFacts.PledgeLimit;
 
 /** Reports accounts' booked hours and unpaid debts to the register of claims. */
-public record AccountReports(
-        Transactions transactions,
-        GridClock clock,
+public record AccountReports(GridClock clock,
         Customers customers,
         Table<Account> accounts,
         Table<Node> nodes,
@@ -49,7 +46,7 @@ public record AccountReports(
             Account account = customers.account(shortfall.account());
             if (account.closeOut != null
                     && (account.closeOut.isStanding || account.closeOut.shortfallMicros != shortfall.micros())) {
-                transactions.changed(account).closeOut.reportShortfall(shortfall.micros());
+                account.closeOut.reportShortfall(shortfall.micros());
             }
         }
         return of(query.accounts());
@@ -64,7 +61,7 @@ public record AccountReports(
         byAccount.forEach((accountId, own) -> {
             Account account = customers.account(accountId);
             if (!own.equals(account.pledges)) {
-                transactions.changed(account).pledges = own;
+                account.pledges = own;
             }
         });
     }
@@ -144,7 +141,7 @@ public record AccountReports(
     private AccountReport report(Account account, List<BookedHours> hours) {
         CloseOut closeOut = Objects.requireNonNullElseGet(account.closeOut, CloseOut::new);
         if (closeOut.isDone && !closeOut.isReported) {
-            transactions.changed(account).closeOut.isReported = true;
+            account.closeOut.isReported = true;
         }
         Map<Integer, Long> debts = new TreeMap<>(closeOut.debtsMicros);
         if (account.owedMicros > 0 && account.closeOut == null) {

@@ -7,7 +7,6 @@ import org.calx.grid.money.ContractDamages;
 import org.calx.grid.state.FirmContract;
 import org.calx.grid.state.FirmContract.Financing;
 import org.calx.grid.state.Table;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.facts.ComputeFacts.DepositPayout;
 import org.calx.service.facts.ComputeFacts.LeftDeposit;
 import org.calx.service.facts.ComputeFacts.RevenueQuery;
@@ -16,7 +15,7 @@ import org.calx.service.facts.ComputeFacts.RevenueQuery;
  * A defaulted provider's deposit as security for the rent that it has sold. The finance service decides the amount, because it also
  * collects from the provider's cash.
  */
-public record RentSecurity(Transactions transactions, Table<FirmContract> contracts, ContractDamages damages) {
+public record RentSecurity(Table<FirmContract> contracts, ContractDamages damages) {
     /** Notes which contracts are financed, makes the payouts, and returns the deposits that still wait for one. */
     public Optional<List<LeftDeposit>> sync(RevenueQuery query) {
         query.payouts().orElse(List.of()).forEach(this::pay);
@@ -26,7 +25,7 @@ public record RentSecurity(Transactions transactions, Table<FirmContract> contra
                 .toList();
         financed.stream()
                 .filter(contract -> contract.financing == Financing.NONE)
-                .forEach(contract -> transactions.changed(contract).financing = Financing.FOLLOWED);
+                .forEach(contract -> contract.financing = Financing.FOLLOWED);
         return Optional.of(financed.stream()
                         .filter(contract -> contract.financing == Financing.DEPOSIT_WAITS)
                         .map(contract -> new LeftDeposit(contract.id, contract.provider.heldMicros))
@@ -39,7 +38,7 @@ public record RentSecurity(Transactions transactions, Table<FirmContract> contra
                 .find(payout.contract())
                 .filter(contract -> contract.financing == Financing.DEPOSIT_WAITS)
                 .ifPresent(contract -> {
-                    transactions.changed(contract).financing = Financing.PAID_OUT;
+                    contract.financing = Financing.PAID_OUT;
                     damages.payInvestor(contract, payout.account(), payout.micros());
                 });
     }

@@ -8,7 +8,6 @@ import org.calx.grid.methods.api.ContractApi.ContractStatement;
 import org.calx.grid.methods.api.ContractApi.FirmContractState;
 import org.calx.grid.state.FirmContract;
 import org.calx.grid.state.Table;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.facts.ComputeFacts.ContractParties;
 import org.calx.service.facts.ComputeFacts.PledgedTitles;
@@ -16,7 +15,7 @@ import org.calx.service.facts.ComputeFacts.TitleClaim;
 import org.calx.service.method.ApiJson;
 
 /** Titles as a firm contract's security. The finance service keeps and sells them; this one counts them, and says what they owe. */
-public record TitleSecurity(Transactions transactions, ServiceRuntime runtime, Table<FirmContract> contracts) {
+public record TitleSecurity(ServiceRuntime runtime, Table<FirmContract> contracts) {
     /** Vouches for the parties of a contract that titles can secure. */
     public ContractStatement statement(FirmContract contract, int accountId) {
         if (contract.state != FirmContractState.ACTIVE || !contract.hasUnpaidMonths()) {
@@ -45,7 +44,6 @@ public record TitleSecurity(Transactions transactions, ServiceRuntime runtime, T
             return Optional.of(new TitleClaim(pledge.loan(), titles.claimedMicros));
         }
         if (titles.agreedMicros != pledge.agreedMicros() || titles.workingMicros != pledge.workingMicros()) {
-            transactions.changed(contract);
             titles.agreedMicros = pledge.agreedMicros();
             titles.workingMicros = pledge.workingMicros();
             party.titles.put(pledge.loan(), titles);

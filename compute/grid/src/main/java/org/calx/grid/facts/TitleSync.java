@@ -68,7 +68,7 @@ public record TitleSync(Transactions transactions, GridClock clock, Bookings boo
         for (Node node : List.copyOf(nodes.open())) {
             NodeOwner owner = byNode.getOrDefault(node.id, new NodeOwner(node.id, 0, false));
             if (node.ownerId != owner.account() || node.mixedOwners != owner.mixed()) {
-                transactions.changed(node).ownerId = owner.account();
+                node.ownerId = owner.account();
                 node.mixedOwners = owner.mixed();
                 node.reclaimed = false;
                 List.copyOf(node.bookings).forEach(this::redirect);
@@ -87,7 +87,7 @@ public record TitleSync(Transactions transactions, GridClock clock, Bookings boo
             old.cut(fromS, clock.nowS());
             // Its hours go on under the new owner, so an outage cannot keep anything from its agent.
             old.plannedToS = 0;
-            transactions.changed(old.lease).placements.add(rest);
+            old.lease.placements.add(rest);
             bookings.book(old.lease, rest);
         }
     }

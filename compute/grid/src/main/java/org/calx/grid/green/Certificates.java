@@ -40,7 +40,7 @@ public final class Certificates {
                 escrow.journal(),
                 new Lots.Kind(
                         "certificates", "certificate", "wh", "region, hour, technology", Escrow.Kind.CERTIFICATES),
-                (lease, wh) -> grid.changed(lease).addGreenWh(wh));
+                Lease::addGreenWh);
     }
 
     /** Imports those whose serial is new. @throws ApiException unless the caller is one of the venue's registries */

@@ -84,13 +84,13 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
         String requestId = instance.diskId + " " + Environment.random().nextLong();
         Lease larger = rentals.rentDisk(
                 instance, requestId, request.diskGb(), grownPriceMicros(instance, disk, request.diskGb()), disk.endS);
-        grid.changed(instance).storage.growthLeaseId = larger.id;
+        instance.storage.growthLeaseId = larger.id;
         instance.storage.problem = null;
     }
 
     /** The smaller lease ends only now, so a rejected hold leaves the disk as it was. */
     void onGrowthHold(Instance instance, Lease larger) {
-        grid.changed(instance).storage.growthLeaseId = 0;
+        instance.storage.growthLeaseId = 0;
         if (!larger.isLive()) {
             instance.storage.problem =
                     "its disk has not grown: " + larger.notes.getLast().text();
@@ -155,7 +155,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
     boolean awaitsVolume(Instance instance) {
         Optional<String> busy = grid.diskFiles.busyVolume(instance).map(DiskFiles.BusyVolume::reason);
         busy.filter(reason -> !reason.equals(instance.message))
-                .ifPresent(reason -> grid.changed(instance).message = reason);
+                .ifPresent(reason -> instance.message = reason);
         return busy.isPresent();
     }
 
@@ -240,7 +240,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
         return reason.equals(instance.message)
                 ? Optional.empty()
                 : Optional.of(() -> {
-                    grid.changed(instance).message = reason;
+                    instance.message = reason;
                     instance.storage.isMoving |= hasTarget;
                 });
     }
@@ -277,7 +277,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
 
     /** Rents a new disk, which the first job there fills from the instance's copy if it has one. */
     private void restoreAt(Instance instance, InstanceRentals.Place place) {
-        DiskState state = grid.changed(instance).storage;
+        DiskState state = instance.storage;
         instances
                 .disk(instance)
                 .ifPresent(disk -> rentals.endDisk(instance, disk, "the instance starts on another node"));

@@ -77,7 +77,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         Lease lease = grid.leases.find(hold.reference()).orElseThrow();
         Instance instance = grid.instances.get(lease.instanceId);
         if (instance != null && lease.state == LeaseState.REJECTED) {
-            grid.changed(instance).holdRejection = lease.holdRejection;
+            instance.holdRejection = lease.holdRejection;
         }
         if (instance != null && instance.storage.growthLeaseId == lease.id) {
             instances.changes.onGrowthHold(instance, lease);
@@ -95,7 +95,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     private Optional<Runnable> step(Instance instance) {
         long nowS = grid.nowS();
         if (!instance.isKept()) {
-            return when(!instance.isSaved() && nowS - instance.goneS > LISTED_S, () -> grid.changed(instance)
+            return when(!instance.isSaved() && nowS - instance.goneS > LISTED_S, () -> instance
                     .forget());
         }
         Lease disk = instances.disk(instance).orElse(null);
@@ -162,7 +162,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         boolean isNear = disk.endS - grid.nowS() <= Math.min(WARNING_S, instance.keepS() / 2)
                 && !DiskParts.grace(grid).isProtecting(instance);
         return when(isNear && disk.pendingEndS == 0 && instance.warnedEndS != disk.endS, () -> {
-            grid.changed(instance).warnedEndS = disk.endS;
+            instance.warnedEndS = disk.endS;
             instance.storage.isWarnedLate = disk.endS - grid.nowS() < MIN_WARNING_S;
             notify(instance, "disk_expiring", disk.endS);
         });
@@ -205,7 +205,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
         if (grid.ownership.isPaused(instance)) {
             return when(
                     !Ownership.ORPHANED.equals(instance.message),
-                    () -> grid.changed(instance).message = Ownership.ORPHANED);
+                    () -> instance.message = Ownership.ORPHANED);
         }
         if (!instance.isPlaced()) {
             return firstPlace(instance).map(_ -> () -> launch(instance));
@@ -260,7 +260,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
                 && (wasVenueAway
                         || job.isCutShort && grid.cluster(lease.clusterId).isSilent());
         // A start that its buyer has cut short proves nothing against the provider.
-        grid.changed(instance).hasFailedStart |= !job.hasRun
+        instance.hasFailedStart |= !job.hasRun
                 && !wasVenueAway
                 && job.exitCode == null
                 && (job.state == JobState.FAILED || lease.endS - lease.startS >= Renewals.STEP_S);
@@ -350,7 +350,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     }
 
     private void setPresent(Instance instance, boolean isPresent) {
-        grid.changed(instance).hasDisk = true;
+        instance.hasDisk = true;
         instance.isDiskMissing = !isPresent;
         if (!isPresent) {
             instances.halt(instance, "its provider could not find its disk");

@@ -167,7 +167,7 @@ public final class Instances {
 
         Map<String, String> secret = Jobs.environment(specs.secrets().applyTo(draft, order.toSpec()));
         Optional<Instance> before = find(accountId, draft.name);
-        Instance instance = draft.id == 0 ? create(draft, place) : grid.changed(draft);
+        Instance instance = draft.id == 0 ? create(draft, place) : grid.instances.replace(draft);
         before.ifPresent(old -> urlGrants.onRestart(old, instance));
         boolean mayLaunch = changes.prepareStart(instance, place);
         grid.ownership.noteMaker(instance);
@@ -229,7 +229,7 @@ public final class Instances {
                 .toList();
         gone.stream()
                 .filter(old -> old.name.equals(draft.name) || gone.size() >= MAX_PER_ACCOUNT && old == gone.getFirst())
-                .forEach(old -> grid.changed(old).forget());
+                .forEach(old -> old.forget());
         Instance instance = grid.instances.add(draft);
         instance.ownerId = instance.userId;
         rentals.rentDisk(instance, place);
@@ -240,7 +240,7 @@ public final class Instances {
     void launchAt(Instance instance, InstanceRentals.Place place) {
         if (place.node().id != instance.nodeId) {
             disk(instance).ifPresent(disk -> rentals.endDisk(instance, disk, "the instance starts on another node"));
-            grid.changed(instance).nodeId = place.node().id;
+            instance.nodeId = place.node().id;
             instance.clusterId = place.node().clusterId;
             instance.diskPriceMicros = rentals.diskPriceMicros(place.node().cluster);
             rentals.rentDisk(instance, place);
@@ -320,7 +320,7 @@ public final class Instances {
                         "its provider keeps the disk until " + Instant.ofEpochSecond(maxEndS) + " at most");
             }
             rentals.keepDisk(disk, endS);
-            grid.changed(instance).keepDays = keepDays.get();
+            instance.keepDays = keepDays.get();
         }
         if (instance.state != InstanceState.STOPPED) {
             halt(instance, null);
@@ -355,8 +355,8 @@ public final class Instances {
     /** Sets after how many idle minutes an instance stops; 0 for never. */
     public void setAutostop(Instance instance, int minutes) {
         disk(instance).ifPresent(userBudgets::requireOwn);
-        grid.changed(instance).idleMinutes = minutes;
-        machines(instance).ifPresent(lease -> grid.changed(lease).stopWhenIdle(minutes, grid.nowS()));
+        instance.idleMinutes = minutes;
+        machines(instance).ifPresent(lease -> lease.stopWhenIdle(minutes, grid.nowS()));
     }
 
     /** Stops an instance and deletes its disk. */

@@ -273,7 +273,7 @@ public record Batches(TaskRunner runner) {
         for (Job job : jobs) {
             job.arrayId = request.isArray() ? jobs.getFirst().id : 0;
             job.arraySize = request.isArray() ? jobs.size() : 0;
-            JobPorts.publish(grid(), grid().jobs, job, request.ports());
+            JobPorts.publish(grid().jobs, job, request.ports());
             runner.secrets().seal(job, request.secrets());
         }
         new JobRuns(grid()).linkReruns(request.failed(), jobs);

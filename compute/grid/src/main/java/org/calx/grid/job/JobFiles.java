@@ -70,7 +70,7 @@ public record JobFiles(Grid grid, FileStore files) {
         }
         takeArchive(job, report);
         if (report.attempt() == job.attempt) {
-            grid.changed(job).outputsAttempt = job.attempt;
+            job.outputsAttempt = job.attempt;
             job.outputsNote = report.note().map(Texts::line).orElse(null);
             boolean isLost = FailureCause.decode(report.note()) == FailureCause.OUTPUTS_LOST;
             if (isLost || job.undeliveredAttempt == job.attempt) {
@@ -105,7 +105,7 @@ public record JobFiles(Grid grid, FileStore files) {
         long freeBytes = files.freeBytes(job.accountId);
 
         if (report.attempt() == job.attempt) {
-            grid.changed(job).undeliveredAttempt = job.attempt;
+            job.undeliveredAttempt = job.attempt;
             job.outputsNote = reason;
             notifyBuyer(job, "outputs_delayed");
         }
@@ -126,13 +126,13 @@ public record JobFiles(Grid grid, FileStore files) {
         takeArchive(job, report);
         String note = report.note().map(Texts::line).orElse(null);
         if (report.archive().isPresent() || !Objects.equals(note, job.checkpointNote)) {
-            grid.changed(job).checkpointNote = note;
+            job.checkpointNote = note;
             job.checkpointS = report.archive().isPresent() ? grid.nowS() : job.checkpointS;
             report.archive().ifPresent(_ -> JobDeadline.onCheckpoint(job, grid.nowS()));
         }
         boolean isUnsaved = FailureCause.decode(report.note()) == FailureCause.NO_CHECKPOINT;
         if (isUnsaved != (job.unsavedAttempt == job.attempt)) {
-            grid.changed(job).unsavedAttempt = isUnsaved ? job.attempt : 0;
+            job.unsavedAttempt = isUnsaved ? job.attempt : 0;
             if (isUnsaved) {
                 notifyBuyer(job, "checkpoint_missing");
             }
@@ -149,7 +149,7 @@ public record JobFiles(Grid grid, FileStore files) {
         report.archive().ifPresent(id -> {
             List<Pieces.Piece> pieces = files.pieces(job.accountId, FileStore.outputsOf(job.id), id)
                     .orElseThrow(() -> ApiException.invalid("archive", "is not the id of a complete upload"));
-            grid.changed(job).outputsArchive = id;
+            job.outputsArchive = id;
             job.archiveAttempt = report.attempt();
             job.checkpointS = 0;
             job.outputsBytes = pieces.stream().mapToLong(Pieces.Piece::bytes).sum();
@@ -231,7 +231,7 @@ public record JobFiles(Grid grid, FileStore files) {
             LongStream.range(job.arrayId, job.arrayId + job.arraySize)
                     .mapToObj(grid.jobs::get)
                     .filter(member -> member != null && image.equals(member.image))
-                    .forEach(member -> grid.changed(member).image = image + "@" + request.digest());
+                    .forEach(member -> member.image = image + "@" + request.digest());
         }
         return new Pinning.PinnedImage(job.image);
     }
@@ -284,7 +284,7 @@ public record JobFiles(Grid grid, FileStore files) {
             throw GridErrors.WRONG_STATE.because(
                     "job " + job.id + " is not over, and may need its outputs to start again");
         }
-        grid.changed(job).outputsArchive = null;
+        job.outputsArchive = null;
         job.outputsAttempt = job.attempt;
         job.outputsNote = "they were deleted";
         job.areOutputsDeleted = true;
@@ -299,7 +299,7 @@ public record JobFiles(Grid grid, FileStore files) {
 
     /** Deletes expired volumes, and old files on a thread of its own. */
     public void prune() {
-        new VolumeExpiry(grid, grid.clock, grid.customers, grid.notifier, grid.accounts, new Volumes(grid, files))
+        new VolumeExpiry(grid.clock, grid.customers, grid.notifier, grid.accounts, new Volumes(grid, files))
                 .check();
         Set<Integer> busy = grid.jobs.open().stream()
                 .filter(job -> job.archive != null)

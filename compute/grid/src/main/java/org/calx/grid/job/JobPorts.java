@@ -12,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.calx.grid.state.Job;
 import org.calx.grid.state.Table;
-import org.calx.grid.state.parts.Transactions;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -103,7 +102,7 @@ final class JobPorts {
     }
 
     /** Gives a new job the URLs of its name. If another job of its user has them, its number is added to the name. */
-    static void publish(Transactions transactions, Table<Job> jobs, Job job, Map<String, Integer> ports) {
+    static void publish(Table<Job> jobs, Job job, Map<String, Integer> ports) {
         if (ports.isEmpty()) {
             return;
         }
@@ -111,7 +110,7 @@ final class JobPorts {
         while (isTaken(jobs, job, endpoint)) {
             endpoint += "-" + job.id;
         }
-        transactions.changed(job).ports = ports;
+        job.ports = ports;
         job.endpoint = endpoint;
     }
 

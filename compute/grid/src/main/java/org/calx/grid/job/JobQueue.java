@@ -182,7 +182,7 @@ public record JobQueue(Grid grid, Jobs jobs, JobRentals rentals, Volumes volumes
             }
             // The id is longer than any of a caller's, and new after a rejected hold.
             Lease lease = lease(job, job.wish, Digests.hex("job " + job.id) + "." + job.retryS);
-            jobs.place(grid.changed(job), lease);
+            jobs.place(job, lease);
             volumes.give(job);
         } catch (ApiException e) {
             boolean isInterrupted = job.attempt > 1 && job.isWaiting() && job.budgetMicros > 0;

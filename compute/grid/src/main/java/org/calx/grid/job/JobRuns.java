@@ -60,7 +60,7 @@ public record JobRuns(Grid grid) {
     /** Points each failed job to the new job at the same index. */
     void linkReruns(List<Job> failed, List<Job> reruns) {
         for (int i = 0; i < failed.size(); i++) {
-            grid.changed(failed.get(i)).rerunId = reruns.get(i).id;
+            failed.get(i).rerunId = reruns.get(i).id;
         }
     }
 

@@ -73,7 +73,7 @@ public final class Jobs {
         restarts = new Restarts(grid, grid.clock, grid.leaseStates, grid.workloads, grid.leases, grid.jobs);
         reconnects = new Reconnects(grid.clock, grid.runtime);
         jobLogs = new JobLogs(grid, grid.clock, grid.runtime, secrets);
-        failedStarts = new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates);
+        failedStarts = new FailedStarts(grid.clock, grid.customers, grid.leases, grid.leaseStates);
         retries = new Retries(grid.clock, grid.leaseStates, grid.workloads, grid.leases);
         gradeChecks = new GradeChecks(grid, this);
     }
@@ -119,7 +119,7 @@ public final class Jobs {
 
     void place(Job job, Lease lease) {
         grid.bars.require(lease, job.accountId);
-        LeaseUse.assign(grid.changed(lease), job);
+        LeaseUse.assign(lease, job);
         job.explain(
                 lease,
                 LeaseUse.isCrowdedOut(job, lease, grid.nowS())
@@ -232,11 +232,11 @@ public final class Jobs {
                 return new JobAck(job.attemptBytes);
             }
             // The agent has skipped a middle that would not be kept.
-            grid.changed(job).logBytes += report.logOffset() - job.attemptBytes;
+            job.logBytes += report.logOffset() - job.attemptBytes;
             job.attemptBytes = report.logOffset();
         }
         jobLogs.append(
-                grid.changed(job),
+                job,
                 Arrays.copyOfRange(
                         data, (int) Math.min(data.length, job.attemptBytes - report.logOffset()), data.length));
         String message = report.message().map(Texts::line).orElse(null);

@@ -78,7 +78,7 @@ record LostSaves(
 
     /** Reports a volume's newer contents, creates it if it was lost, and returns its job's id. */
     private long reopen(int accountId, String name) {
-        Map<String, Volume> volumes = transactions.changed(customers.account(accountId)).volumes;
+        Map<String, Volume> volumes = customers.account(accountId).volumes;
         long jobId = volumes.containsKey(name)
                 ? volumes.get(name).jobId()
                 : workloads.jobs().add(unclaimed.recoveredJob(accountId, 1, "the volume " + name)).id;
@@ -97,7 +97,7 @@ record LostSaves(
     /** They count as a checkpoint, because the job may still be running. */
     private void recoverOutputs(Space space, Job job) {
         archives.newest(space, job.outputsArchive).ifPresent(newest -> {
-            transactions.changed(job).outputsArchive = newest.archive();
+            job.outputsArchive = newest.archive();
             job.outputsBytes = newest.bytes();
             job.archiveAttempt = job.startedAttempt;
             job.checkpointS = clock.nowS();

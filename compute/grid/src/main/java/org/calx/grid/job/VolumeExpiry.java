@@ -8,14 +8,11 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Notifier;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.account.Notice;
 import org.calx.support.limits.TrustLevel;
 
 /** Deletes the volumes that an account keeps above its quota if it is unfunded or does not pay for them, after two notices. Needs a transaction. */
-record VolumeExpiry(
-        Transactions transactions,
-        GridClock clock,
+record VolumeExpiry(GridClock clock,
         Customers customers,
         Notifier notifier,
         Table<Account> accounts,
@@ -36,7 +33,7 @@ record VolumeExpiry(
         // A restricted account cannot save its volumes.
         if (!isAboveQuota(account) || !customers.isActive(id(account))) {
             if (account.volumesDueS != 0) {
-                transactions.changed(account).volumesDueS = 0;
+                account.volumesDueS = 0;
             }
         } else if (account.volumesDueS == 0) {
             announce(account, nowS + NOTICE_S, false);
@@ -68,7 +65,7 @@ record VolumeExpiry(
     }
 
     private void announce(Account account, long dueS, boolean isReminder) {
-        transactions.changed(account).volumesDueS = dueS;
+        account.volumesDueS = dueS;
         account.isRemindedOfVolumes = isReminder;
         notify(
                 account,

@@ -108,7 +108,7 @@ record VolumeRequests(Volumes volumes, VolumeVersions versions, JobFiles jobFile
         if (account.volumes.containsKey(name)) {
             return false;
         }
-        versions.transactions().changed(account).volumes.put(name, new Volume(null, 0, 0));
+        account.volumes.put(name, new Volume(null, 0, 0));
         versions.edit(accountId, name).ownerId = actor.userOf(accountId);
         return true;
     }

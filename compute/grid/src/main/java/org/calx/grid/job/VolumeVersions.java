@@ -38,7 +38,7 @@ record VolumeVersions(Transactions transactions, GridClock clock, Customers cust
     /** Returns an existing volume's history, for changing. */
     VolumeHistory edit(int accountId, String name) {
         VolumeHistory history = read(accountId, name);
-        transactions.changed(customers.account(accountId)).volumeHistories.put(name, history);
+        customers.account(accountId).volumeHistories.put(name, history);
         if (history.cacheId == null) {
             history.cacheId = Secrets.randomHex(CACHE_ID_BYTES);
         }

@@ -172,7 +172,7 @@ public record Volumes(Grid grid, FileStore files) {
     /** Creates the new volumes of a numbered job. */
     void create(Job job) {
         for (String name : job.volumes.values()) {
-            Account account = grid.changed(grid.account(job.accountId));
+            Account account = grid.account(job.accountId);
             if (account.volumes.putIfAbsent(name, new Volume(null, 0, job.id)) == null) {
                 account.volumeFirstJobs.put(name, job.id);
             }
@@ -185,7 +185,7 @@ public record Volumes(Grid grid, FileStore files) {
         create(job);
         for (String name : job.volumes.values()) {
             if (!job.readOnlyVolumes.contains(name)) {
-                grid.changed(grid.account(job.accountId))
+                grid.account(job.accountId)
                         .volumes
                         .compute(name, (_, old) -> new Volume(old.archive(), old.bytes(), job.id));
                 if (isConcurrent(job.accountId, name)) {
@@ -213,7 +213,7 @@ public record Volumes(Grid grid, FileStore files) {
             }
             versions().edit(job.accountId, name).writers.replace(job.id, archive);
             if (job.deadline != null && !archive.equals(base)) {
-                JobDeadline.onCheckpoint(grid.changed(job), grid.nowS());
+                JobDeadline.onCheckpoint(job, grid.nowS());
             }
             versions().tidy(job.accountId, name, files);
         });
@@ -321,7 +321,7 @@ public record Volumes(Grid grid, FileStore files) {
     }
 
     void remove(int accountId, String name) {
-        grid.changed(grid.account(accountId)).volumes.remove(name);
+        grid.account(accountId).volumes.remove(name);
         grid.account(accountId).volumeFirstJobs.remove(name);
         grid.account(accountId).volumeHistories.remove(name);
         grid.sql().afterCommit(() -> {

@@ -173,7 +173,7 @@ public final class Auctions {
             leases.open(bid);
             leases.hold(bid, match.totalMicros());
             grid.note(bid, "bids in auction " + auction.id);
-            grid.changed(auction).bids.removeIf(id -> grid.leases.get(id) == null);
+            auction.bids.removeIf(id -> grid.leases.get(id) == null);
             auction.bids.add(bid.id);
             return bid;
         });
@@ -188,7 +188,7 @@ public final class Auctions {
                         .filter(Objects::nonNull)
                         .toList();
                 if (bids.stream().allMatch(bid -> bid.pendingMicros == 0)) {
-                    grid.transact(() -> clear(grid.changed(auction), bids));
+                    grid.transact(() -> clear(auction, bids));
                 }
             }
         }

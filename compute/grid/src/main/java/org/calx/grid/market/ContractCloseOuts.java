@@ -15,13 +15,10 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.ContractValue;
 import org.calx.grid.state.parts.ContractValues;
-import org.calx.grid.state.parts.Transactions;
 
 /** Settles the two-way contracts of an account whose default is declared. */
 @Internal
-public record ContractCloseOuts(
-        Transactions transactions,
-        ContractValues contractValues,
+public record ContractCloseOuts(ContractValues contractValues,
         Table<Lease> leases,
         Table<FirmContract> contractTable,
         ContractNotices contractNotices,
@@ -111,11 +108,11 @@ public record ContractCloseOuts(
             } else if (contract.cureDueS != 0) {
                 contracts.terminate(contract, ContractSide.PROVIDER, "the venue has declared the provider's default");
             } else if (keepsPrice(contract)) {
-                transactions.changed(defaulter).closeOut.keptContractIds.add(contract.id);
+                defaulter.closeOut.keptContractIds.add(contract.id);
                 // The buyer has no loss to secure, so the deposit goes to the creditors.
-                transactions.changed(contract).provider.depositPercent = 0;
+                contract.provider.depositPercent = 0;
             } else if (value.isPriced()) {
-                runOn(transactions.changed(contract), value);
+                runOn(contract, value);
             }
             contracts.retry(contract, accountId);
         }
@@ -136,7 +133,7 @@ public record ContractCloseOuts(
         contract.pricing = ContractPricing.INDEX;
         contract.priceMicros = contract.basisMicros;
         repriced.forEach(month -> month.priceMicros = null);
-        Lease lot = transactions.changed(leases.get(contract.id));
+        Lease lot = leases.get(contract.id);
         lot.begin(lot.startS, value.grossPriceMicros(unpaid.getFirst()));
         if (contract.paymentDueS != 0) {
             unpaid.getFirst().priceMicros = lot.priceMicros();

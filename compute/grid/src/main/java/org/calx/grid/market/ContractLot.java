@@ -120,7 +120,6 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
 
     /** Takes the hours of that lease, once it has its number, out of the instalments. */
     void countSold(Lease bought) {
-        grid.changed(contract);
         for (Month month : months(bought.startS, bought.endS)) {
             month.priceMicros = bought.placements.getFirst().costMicros;
             month.resoldUnitS +=
@@ -179,7 +178,7 @@ record ContractLot(Grid grid, Leases leases, FirmContract contract, Lease lot) {
     }
 
     private void remove(Placement taken) {
-        for (Placement old : grid.changed(lot).during(taken.fromS, taken.toS)) {
+        for (Placement old : lot.during(taken.fromS, taken.toS)) {
             if (old.node == taken.node) {
                 long fromS = Math.max(old.fromS, taken.fromS);
                 long toS = Math.min(old.toS, taken.toS);

@@ -24,13 +24,10 @@ import org.calx.grid.state.parts.ContractValues;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.DamagesTest;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.method.ApiException;
 
 /** Keeps the security of firm contracts at what the curve requires. */
-record ContractSecurities(
-        Transactions transactions,
-        GridClock clock,
+record ContractSecurities(GridClock clock,
         Customers customers,
         ContractValues contractValues,
         Table<FirmContract> contracts,
@@ -48,7 +45,6 @@ record ContractSecurities(
 
     /** Asks for a party's cash, which may be an instalment, security, or both. */
     void hold(FirmContract contract, Party party, long rentMicros, long securityMicros) {
-        transactions.changed(contract);
         party.requestHold(rentMicros, securityMicros);
         journal.requestHold(
                 Escrow.Kind.CONTRACT,
@@ -85,7 +81,6 @@ record ContractSecurities(
             return;
         }
         if (party.callDueS != 0) {
-            transactions.changed(contract);
             party.callDueS = 0;
         }
         long surplusMicros = Math.min(party.heldMicros - keptMicros(contract, side), -missingMicros);
@@ -134,7 +129,7 @@ record ContractSecurities(
      * @param keptMicros what stays held of the provider's own cash
      */
     void releaseAll(FirmContract contract, long keptMicros) {
-        Posting posting = journal.begin(GridEntryType.RELEASE, transactions.changed(contract));
+        Posting posting = journal.begin(GridEntryType.RELEASE, contract);
         long stayingMicros =
                 contract.financing == FirmContract.Financing.DEPOSIT_WAITS ? contract.provider.heldMicros : keptMicros;
         for (Party party : List.of(contract.buyer, contract.provider)) {
@@ -168,7 +163,6 @@ record ContractSecurities(
             if (heldMicros == 0 && party.guaranteesMicros.size() >= MAX_GUARANTORS) {
                 throw GridErrors.LIMIT_REACHED.because("a party has at most " + MAX_GUARANTORS + " guarantors");
             }
-            transactions.changed(contract);
             party.pendingGuaranteesMicros.put(accountId, addedMicros);
             journal.requestHold(
                     Escrow.Kind.CONTRACT, Purpose.BOND, Held.guarantee(contract, party, accountId), addedMicros);

@@ -55,7 +55,7 @@ record ConversionRent(
                 || freeAfterMicros(conversion, future) < rentMicros(lease)) {
             return false;
         }
-        grid.changed(conversion).dueByS =
+        conversion.dueByS =
                 Math.clamp(lease.startS, grid.nowS() + SETTLES_WITHIN_S, grid.nowS() + MAX_WAIT_S);
         long firstMicros = lease.valueMicros(lease.startS, conversion.dueByS);
         hold(lease, firstMicros + feeMicros(rentMicros(lease) - firstMicros));
@@ -105,7 +105,7 @@ record ConversionRent(
     /** Holds as much of the missing rent as the buyer has free. */
     void collect(Conversion conversion) {
         Lease lease = grid.leases.get(conversion.leaseId);
-        grid.changed(conversion).collectS = Math.min(grid.nowS() + RETRY_S, conversion.dueByS);
+        conversion.collectS = Math.min(grid.nowS() + RETRY_S, conversion.dueByS);
         if (lease == null || lease.isOver()) {
             conversion.dueByS = 0;
             conversionSecurity.release(conversion);
@@ -137,7 +137,7 @@ record ConversionRent(
                     endS,
                     lease.endS);
             if (endS == lease.startS) {
-                grid.changed(conversion).dueByS = 0;
+                conversion.dueByS = 0;
                 reject(conversion, lease, reason);
             } else {
                 grid.note(lease, reason);
@@ -149,11 +149,11 @@ record ConversionRent(
     }
 
     private void reserve(Conversion conversion, Lease lease) {
-        grid.changed(conversion).dueByS = 0;
+        conversion.dueByS = 0;
         if (!lease.awaitsRent) {
             grid.leaseStates.move(lease, LeaseState.RESERVED);
         }
-        grid.changed(lease).awaitRent(false);
+        lease.awaitRent(false);
         FirmContract contract = rules.makeFirm(lease, conversion);
         leases.journal.fund(
                 Purpose.BOND,

@@ -12,13 +12,10 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.MarketPolicy;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 
 /** The deposit of a conversion's provider, from before the futures trade until its contract takes it over. */
-record ConversionSecurity(
-        Transactions transactions,
-        ServiceRuntime runtime,
+record ConversionSecurity(ServiceRuntime runtime,
         MarketPolicy policy,
         Customers customers,
         Table<BasisQuote> quotes,
@@ -31,8 +28,8 @@ record ConversionSecurity(
     /** Asks for the deposit, on a venue with firm leases. Returns whether it has. */
     boolean hold(Conversion conversion, Lease lease) {
         if (policy.hasFirmLeases()) {
-            transactions.changed(conversion).depositPercent =
-                    new Deposits(transactions, runtime, customers, customers.accounts()).percent(conversion.seller);
+            conversion.depositPercent =
+                    new Deposits(runtime, customers, customers.accounts()).percent(conversion.seller);
             long micros = lease.netMicros(lease.valueMicros(lease.startS, lease.endS))
                     / WHOLE_PERCENT
                     * conversion.depositPercent;
@@ -55,7 +52,7 @@ record ConversionSecurity(
         return rentMicros
                 + rentMicros
                         / WHOLE_PERCENT
-                        * new Deposits(transactions, runtime, customers, customers.accounts()).percent(accountId);
+                        * new Deposits(runtime, customers, customers.accounts()).percent(accountId);
     }
 
     private long rentMicros(BasisQuote quote) {

@@ -60,14 +60,13 @@ public final class Conversions {
         this.leases = leases;
         journal = escrow.journal();
         conversionSecurity =
-                new ConversionSecurity(grid, grid.runtime, grid.policy, grid.customers, grid.quotes, journal);
+                new ConversionSecurity(grid.runtime, grid.policy, grid.customers, grid.quotes, journal);
         rent = new ConversionRent(grid, leases, leases.settlement, conversionSecurity, leases.contractRules);
         escrow.onAnswer(Escrow.Kind.CONVERSION, this::onHold);
         grid.onLoad(() -> hasAnswers = true);
         conversionViews = new ConversionViews(grid);
         conversionNodes = new ConversionNodes(grid, matcher);
-        deadQuotes = new DeadQuotes(
-                grid, grid.clock, grid.runtime, grid.settings, grid.customers, grid.clusters, grid.quotes);
+        deadQuotes = new DeadQuotes(grid.clock, grid.runtime, grid.settings, grid.customers, grid.clusters, grid.quotes);
     }
 
     /** Posts a basis. Nothing is held or set aside until it is taken. */
@@ -254,7 +253,7 @@ public final class Conversions {
             conversion.leaseId = lease.id;
             conversion.requestId = request.requestId();
             lease.comeFrom(grid.conversions.add(conversion).id);
-            grid.changed(quote).lots -= conversion.lots;
+            quote.lots -= conversion.lots;
             journal.leases().requestHold(Escrow.Kind.CONVERSION, lease, terms.match.totalMicros());
             return conversion;
         });
@@ -276,7 +275,7 @@ public final class Conversions {
     }
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
-        Lease lease = grid.changed(grid.leases.get(hold.reference()));
+        Lease lease = grid.leases.get(hold.reference());
         Conversion conversion = grid.conversions.get(lease.sourceId);
         rent.onHold(conversion, lease, hold, reason == RejectReason.NONE);
         if (conversion.state == ConversionState.DONE) {
@@ -298,7 +297,7 @@ public final class Conversions {
         if (reason != RejectReason.NONE) {
             boolean isOfTaker = hold.accountId() == conversion.accountId;
             // A quote that cannot pay would otherwise keep its place.
-            grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow()).isWithdrawn |= !isOfTaker;
+            grid.quotes.find(conversion.quoteId).orElseThrow().isWithdrawn |= !isOfTaker;
             String what = (isOfBuyer ? "buyer's " : "provider's deposit of ") + Amounts.decimal(hold.micros());
             reject(conversion, "the exchange cannot hold the " + what + (isOfTaker ? ": " + reason.text() : ""));
             return;
@@ -359,7 +358,7 @@ public final class Conversions {
             reject(conversion, "the exchange rejects the futures trade: " + reason.text());
             return;
         }
-        grid.changed(conversion).state = ConversionState.DONE;
+        conversion.state = ConversionState.DONE;
         Lease lease = grid.leases.get(conversion.leaseId);
         grid.note(
                 lease,
@@ -373,9 +372,9 @@ public final class Conversions {
     }
 
     private void reject(Conversion conversion, String reason) {
-        grid.changed(conversion).state = ConversionState.REJECTED;
+        conversion.state = ConversionState.REJECTED;
         conversion.reason = reason;
-        grid.changed(grid.quotes.find(conversion.quoteId).orElseThrow()).lots += conversion.lots;
+        grid.quotes.find(conversion.quoteId).orElseThrow().lots += conversion.lots;
         rent.reject(conversion, grid.leases.get(conversion.leaseId), reason);
     }
 
@@ -387,7 +386,7 @@ public final class Conversions {
                 grid.conversions.open().stream().filter(rent::isDue).toList();
         if (!due.isEmpty() || !unpaid.isEmpty()) {
             grid.transact(() -> {
-                due.forEach(quote -> grid.changed(quote).isWithdrawn = true);
+                due.forEach(quote -> quote.isWithdrawn = true);
                 unpaid.forEach(rent::collect);
                 return null;
             });

@@ -113,7 +113,7 @@ final class DeadlineJobs {
             }
         } catch (ApiException e) {
             job.deadline.retryS = nowS + job.deadline.startS() / 2;
-            transactions.changed(job).message = e.reason();
+            job.message = e.reason();
         }
     }
 
@@ -238,7 +238,7 @@ final class DeadlineJobs {
         JobDeadline deadline = job.deadline;
         long fromS = job.state == JobState.RUNNING ? Math.max(job.startedS, deadline.checkpointS) : clock.nowS();
         if (!deadline.isAtRisk && Math.max(clock.nowS(), fromS + deadline.leftS()) > deadline.dueS) {
-            transactions.changed(job).deadline.isAtRisk = true;
+            job.deadline.isAtRisk = true;
             Notice notice = Notice.of(Notice.Topic.JOB_ENDED).about(job.id).inState("deadline_at_risk");
             parties.notifier().add(job.accountId, "job " + job.id + " deadline", notice);
         }

@@ -88,7 +88,7 @@ record DeadlineLeases(
         long startS = Math.max(fallback.endS - job.deadline.fallbackS(), clock.nowS() - job.deadline.startS());
         if (fallback.state == LeaseState.RESERVED && startS > fallback.startS && startS < fallback.endS) {
             fallback.current(fallback.startS).forEach(placement -> Draws.postpone(placement, startS));
-            transactions.changed(fallback).begin(startS, fallback.priceMicros());
+            fallback.begin(startS, fallback.priceMicros());
         }
     }
 
@@ -218,7 +218,7 @@ record DeadlineLeases(
     /** The queue books a new fallback. */
     private void requeue(Lease lease) {
         lease.jobs.remove(job);
-        transactions.changed(job).leaseId = 0;
+        job.leaseId = 0;
         job.submittedS = clock.nowS();
         // It is part of the next lease's request id.
         job.retryS = Math.max(job.retryS + 1, clock.nowS());
@@ -235,8 +235,9 @@ record DeadlineLeases(
     }
 
     private void move(Lease from, Lease to) {
-        transactions.changed(from).jobs.remove(job);
-        LeaseUse.assign(transactions.changed(to), transactions.changed(job));
+        from.jobs.remove(job);
+        from.wake();
+        LeaseUse.assign(to, job);
         to.jobs.add(job);
         job.message = null;
         describe(to);
@@ -250,7 +251,7 @@ record DeadlineLeases(
                         ? "it waits at no cost, at most until " + Instant.ofEpochSecond(lease.startS)
                         : "it has its reserved hours";
         if (!activity.equals(job.deadline.activity)) {
-            transactions.changed(job).deadline.activity = activity;
+            job.deadline.activity = activity;
         }
     }
 }

@@ -73,7 +73,6 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
             } else if (placement.drawEdgeAfterS(placement.toS) != Long.MAX_VALUE) {
                 // The workload has left this node, and the hours that it had there.
                 placement.draws = Draw.before(placement.draws, placement.toS);
-                grid.changed(lease);
                 lostS = nowS;
             }
         }
@@ -110,7 +109,6 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
         }
         Placement old = Placement.on(placement.node, placement.units, placement.fromS, placement.toS);
         old.draws = placement.draws;
-        grid.changed(lease);
         placement.draws = draws;
         draws.stream()
                 .filter(draw -> old.draws.stream().noneMatch(known -> known.leaseId() == draw.leaseId()))
@@ -233,7 +231,7 @@ record Draws(Grid grid, Leases leases, Repairs repairs, Fallbacks fallbacks, Use
             if (priceSeconds > 0) {
                 budgets.charge(lease, Math.ceilDiv(priceSeconds, Amounts.HOUR_S));
             }
-            grid.changed(lease).use.countedS = toS;
+            lease.use.countedS = toS;
         }
     }
 }

@@ -60,10 +60,7 @@ record Extensions(
 
     /** Lets a lease's budget, price limit and next hold include the VAT of the hours from its end to a later time. */
     void updateTax(Lease lease, long toS) {
-        if (lease.holdTaxFrom(
-                lease.endS, matcher.pricing.extensionRate(lease, toS).bps())) {
-            grid.changed(lease);
-        }
+        lease.holdTaxFrom(lease.endS, matcher.pricing.extensionRate(lease, toS).bps());
     }
 
     Match match(Lease lease, Extend request, boolean isRenewal) {

@@ -14,13 +14,10 @@ import org.calx.grid.state.Renewal;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.LeaseStates;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.method.ApiException;
 
 /** Buys on-demand hours at once for a workload that has none: its own were sold or given up, or the venue was not there to renew. */
-record Fallbacks(
-        Transactions transactions,
-        GridClock clock,
+record Fallbacks(GridClock clock,
         CountryBars bars,
         LeaseStates leaseStates,
         Actor actor,
@@ -53,7 +50,7 @@ record Fallbacks(
 
     /** Pays for a lease's time from a moment on, or else ends it then. */
     void buy(Lease lease, long fromS) {
-        transactions.changed(lease).use.unpaidS = 0;
+        lease.use.unpaidS = 0;
         if (fromS >= lease.endS) {
             return;
         }

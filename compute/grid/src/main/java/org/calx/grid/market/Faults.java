@@ -39,6 +39,6 @@ public record Faults(Grid grid) {
         grid.note(
                 lease, reason == null ? "delivered again" : "not delivered, not billed and free to release: " + reason);
         lease.reportFault(reason, grid.nowS());
-        lease.jobs.forEach(job -> grid.changed(job).explain(lease, null));
+        lease.jobs.forEach(job -> job.explain(lease, null));
     }
 }

@@ -315,7 +315,7 @@ final class Fills implements OrderBook.Machines {
     /** Fills a rental, which is paid for and has no nodes yet, from a standing offer that has them. */
     void rent(Order offer, Lease lease) {
         int nodes = lease.units / window.nodeGpus();
-        grid.changed(offer).filledNodes += nodes;
+        offer.filledNodes += nodes;
         Slices slices = cut(offer, lease.grade, nodes);
         grid.leaseStates.move(lease, LeaseState.RESERVED);
         lease.placements.addAll(slices.taken());
@@ -334,7 +334,7 @@ final class Fills implements OrderBook.Machines {
         Slices slices = Slices.of(placements, window, nodes);
         if (offer.isIdle) {
             // What stays idle gets new offers.
-            grid.changed(offer).nodes = offer.filledNodes;
+            offer.nodes = offer.filledNodes;
         } else if (offer.isResale) {
             if (!offer.window.equals(window)) {
                 offerParts.ofLease(offer, window, nodes);

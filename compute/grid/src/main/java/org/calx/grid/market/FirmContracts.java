@@ -47,9 +47,7 @@ public final class FirmContracts {
         this.grid = grid;
         this.leases = leases;
         hedges = new ContractHedges(grid.runtime, grid.contractValues, grid.contracts);
-        securities = new ContractSecurities(
-                grid,
-                grid.clock,
+        securities = new ContractSecurities(grid.clock,
                 grid.customers,
                 grid.contractValues,
                 grid.contracts,
@@ -58,11 +56,9 @@ public final class FirmContracts {
                 hedges);
         damages = new ContractDamages(grid, escrow, bills);
         notices = new ContractNotices(grid.settings, grid.notifier);
-        deadlines = new ContractDeadlines(grid, grid.clock, grid.runtime, grid.customers);
+        deadlines = new ContractDeadlines(grid.clock, grid.runtime, grid.customers);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
-        contractCloseOuts = new ContractCloseOuts(
-                grid,
-                grid.contractValues,
+        contractCloseOuts = new ContractCloseOuts(grid.contractValues,
                 grid.leases,
                 grid.contracts,
                 new ContractNotices(grid.settings, grid.notifier),
@@ -78,7 +74,7 @@ public final class FirmContracts {
         long depositMicros = buyerDepositMicros(draft, value);
         leases.checkLimits(draft.accountId, rentMicros + depositMicros);
         Lease lot = leases.setAside(match, "a firm contract");
-        grid.changed(lot).includeTax(draft.taxBps);
+        lot.includeTax(draft.taxBps);
         draft.id = lot.id;
         draft.userId = grid.actor.userOf(draft.accountId);
         securities.hold(grid.contracts.add(draft), draft.buyer, rentMicros, depositMicros);
@@ -92,7 +88,7 @@ public final class FirmContracts {
     }
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
-        FirmContract contract = grid.changed(grid.contracts.get(hold.reference()));
+        FirmContract contract = grid.contracts.get(hold.reference());
         deadlines.postpone(contract);
         boolean isAccepted = reason == RejectReason.NONE;
         ContractSide side = contract.sideOf(hold.accountId());
@@ -140,7 +136,7 @@ public final class FirmContracts {
                 + Amounts.decimal(micros) + (side == ContractSide.BUYER ? ": " + reason.text() : ""));
         leases.free(grid.leases.get(contract.id));
         close(contract);
-        Tender tender = grid.changed(grid.tenders.find(contract.tenderId).orElseThrow());
+        Tender tender = grid.tenders.find(contract.tenderId).orElseThrow();
         tender.isClosed = false;
         tender.acceptedAnswerId = 0;
         tender.answers.removeIf(answer -> answer.providerId() == contract.party(side).accountId);
@@ -182,10 +178,10 @@ public final class FirmContracts {
         }
         ContractValue value = grid.contractValues.of(contract);
         if (contract.productId == 0 && value.hasCurve()) {
-            grid.changed(contract).productId = grid.curves.productId(contract.model);
+            contract.productId = grid.curves.productId(contract.model);
         }
         if (contract.basisMicros == null && value.hasCurve()) {
-            grid.changed(contract).basisMicros = value.basisMicros().orElseThrow();
+            contract.basisMicros = value.basisMicros().orElseThrow();
         }
         deadlines.postpone(contract);
         if (grid.nowS() < contract.paymentDueS && contract.buyer.pendingMicros == 0) {
@@ -238,7 +234,7 @@ public final class FirmContracts {
         if (spareMicros >= value.instalmentMicros(month)
                 && restMicros + contract.buyer.guaranteedMicros() + value.titlesMicros(ContractSide.BUYER)
                         >= fallMicros) {
-            roll(grid.changed(contract), month);
+            roll(contract, month);
         } else if (contract.buyer.pausedS != 0) {
             terminate(contract, ContractSide.BUYER, "the buyer has not paid an instalment");
         }
@@ -252,7 +248,6 @@ public final class FirmContracts {
         if (contract.financing == Financing.DEPOSIT_WAITS) {
             return;
         }
-        grid.changed(contract);
         if (contract.financing == Financing.FOLLOWED
                 && contract.defaulter == ContractSide.PROVIDER
                 && contract.provider.heldMicros > 0) {
@@ -266,7 +261,7 @@ public final class FirmContracts {
 
     /** Cancels the unpaid months, frees their nodes, and makes the defaulter pay the other party's loss. */
     void terminate(FirmContract contract, ContractSide defaulter, String reason) {
-        ContractValue value = grid.contractValues.of(grid.changed(contract));
+        ContractValue value = grid.contractValues.of(contract);
         boolean isBuyer = defaulter == ContractSide.BUYER;
         long beforeMicros = contract.damagesMicros;
         long lossMicros =
@@ -361,7 +356,7 @@ public final class FirmContracts {
     /** Tries a party's missed instalment and call now, instead of within the hour. */
     public void retry(FirmContract contract, int accountId) {
         if (contract.isOpen()) {
-            Party party = grid.changed(contract).party(contract.sideOf(accountId));
+            Party party = contract.party(contract.sideOf(accountId));
             party.rentRetryS = 0;
             party.callRetryS = 0;
             advance(contract);

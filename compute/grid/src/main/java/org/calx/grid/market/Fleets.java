@@ -108,7 +108,7 @@ public final class Fleets {
                             : Amounts.decimal(account.bondCommittedMicros) + " of the bond backs open leases");
         }
         if (micros > account.bondMicros) {
-            grid.changed(account).bondPendingMicros = micros - account.bondMicros;
+            account.bondPendingMicros = micros - account.bondMicros;
             journal.requestHold(Escrow.Kind.BOND, Purpose.BOND, Held.bond(account), account.bondPendingMicros);
         } else {
             journal.release(Purpose.BOND, Held.bond(account), account.bondMicros - micros);
@@ -117,7 +117,7 @@ public final class Fleets {
 
     /** Takes the exchange's answer to a rise of a bond. */
     public void onHold(Escrow.Movement hold, RejectReason reason) {
-        Account account = grid.changed(grid.account(hold.accountId()));
+        Account account = grid.account(hold.accountId());
         account.bondPendingMicros = 0;
         journal.confirmHold(Purpose.BOND, Held.bond(account), reason == RejectReason.NONE ? hold.micros() : 0);
     }

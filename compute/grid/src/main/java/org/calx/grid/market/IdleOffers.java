@@ -49,7 +49,7 @@ record IdleOffers(
             clear(account, id);
         } else if (hasUnpaid || parts.stream().anyMatch(this::isResellable)) {
             grid.providers.requireMaySell(accountId);
-            grid.changed(account).idleFloors.put(id, floor);
+            account.idleFloors.put(id, floor);
             follow(account);
         } else {
             throw GridErrors.WRONG_STATE.because(
@@ -87,7 +87,7 @@ record IdleOffers(
     }
 
     void clear(Account account, long id) {
-        grid.changed(account).idleFloors.remove(id);
+        account.idleFloors.remove(id);
         parts(account, id).forEach(this::withdraw);
     }
 
@@ -202,7 +202,7 @@ record IdleOffers(
             grid.leaseStates.move(lease, LeaseState.RESERVED);
             match.placements().forEach(taken -> taken.costMicros = source.placements.getFirst().costMicros);
             lease.placements.addAll(match.placements());
-            grid.changed(offer).leaseIds.add(lease.id);
+            offer.leaseIds.add(lease.id);
             book.end(offer, OrderState.CANCELLED, "a rental has taken some of its hours");
             leaseParts.sell(source, lease);
             grid.attach(lease);

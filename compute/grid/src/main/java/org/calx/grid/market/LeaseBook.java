@@ -74,8 +74,8 @@ public final class LeaseBook {
                 grid.clusters,
                 new UserBudgets(grid),
                 matcher);
-        parts = new LeaseParts(grid, grid.clock, grid.tenancies, leases, settlement, new Successions(grid, leases));
-        offerParts = new OfferParts(grid, grid.orders, leases, this::rest, id -> ContractLot.find(grid, leases, id));
+        parts = new LeaseParts(grid.clock, grid.tenancies, leases, settlement, new Successions(grid, leases));
+        offerParts = new OfferParts(grid.orders, leases, this::rest, id -> ContractLot.find(grid, leases, id));
         contracts = new ContractOffers(grid, leases, this);
         idle = new IdleOffers(grid, leases, this, new UserBudgets(grid), contracts, parts);
         matcher.include(new BookRentals(grid.clock, grid.actor, grid.clusters, grid.leases, grid.orders, this, idle));
@@ -135,7 +135,7 @@ public final class LeaseBook {
     }
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
-        Order bid = grid.changed(grid.orders.find(hold.reference()).orElseThrow());
+        Order bid = grid.orders.find(hold.reference()).orElseThrow();
         Held.setRequested(bid, 0);
         journal.confirmHold(Purpose.RENT, Held.order(bid), reason == RejectReason.NONE ? hold.micros() : 0);
         if (reason == RejectReason.NONE && grid.ownership.hasMakerLeft(bid)) {
@@ -241,7 +241,7 @@ public final class LeaseBook {
         }
         for (Order order : bid == null ? List.of(offer) : offer.id == 0 ? List.of(bid) : List.of(bid, offer)) {
             changedWindows.add(order.window);
-            bought.forEach(lease -> grid.changed(order).leaseIds.add(lease.id));
+            bought.forEach(lease -> order.leaseIds.add(lease.id));
             if (order.openNodes() == 0) {
                 end(order, OrderState.FILLED, null);
             }
@@ -267,7 +267,7 @@ public final class LeaseBook {
     }
 
     void end(Order order, OrderState state, String reason) {
-        grid.changed(order).state = state;
+        order.state = state;
         order.reason = reason;
         if (order.isRunning) {
             grid.cluster(order.clusterId).runningOffers.remove(order);
@@ -300,7 +300,7 @@ public final class LeaseBook {
     private void begin(Order offer) {
         book.remove(offer);
         leases.free(grid.leases.get(offer.leaseId));
-        grid.changed(offer).isRunning = true;
+        offer.isRunning = true;
         offer.leaseId = 0;
         grid.cluster(offer.clusterId).runningOffers.add(offer);
         expiring.add(offer);
@@ -371,7 +371,7 @@ public final class LeaseBook {
         if (!cluster.prices.containsKey(model)) {
             throw GridErrors.NOT_FOUND.because("cluster " + cluster.id + " has no price for " + Texts.line(model));
         }
-        grid.changed(cluster).falls.compute(model, (_, _) -> floorMicros
+        cluster.falls.compute(model, (_, _) -> floorMicros
                 .map(micros -> new Cluster.Fall(micros, request.hours() * Amounts.HOUR_S))
                 .orElse(null));
     }

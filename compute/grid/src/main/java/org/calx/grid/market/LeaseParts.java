@@ -17,15 +17,12 @@ import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Tenancies;
-import org.calx.grid.state.parts.Transactions;
 
 /**
  * Cuts a resold part out of a lease. What stays its buyer's becomes up to three leases: the time before, the other GPUs, and the time after.
  * The first of them keeps the lease's number. The exchange holds one total for an account, so money moves between leases without a command.
  */
-record LeaseParts(
-        Transactions transactions,
-        GridClock clock,
+record LeaseParts(GridClock clock,
         Tenancies tenancies,
         Leases leases,
         Settlement settlement,
@@ -87,7 +84,7 @@ record LeaseParts(
         List<Placement> rest = rest(sold, bought);
         long fromS = bought.startS;
         long toS = bought.endS;
-        long paidMicros = priceAt(transactions.changed(sold), fromS);
+        long paidMicros = priceAt(sold, fromS);
         bought.buyFrom(sold.accountId, sold);
         bought.placements.stream()
                 .filter(placement -> placement.costMicros == null)
@@ -152,7 +149,7 @@ record LeaseParts(
             if (offer.window.startS() >= fromS && offer.window.endS() <= part.endS) {
                 whole.offers.remove(offer);
                 part.offers.add(offer);
-                transactions.changed(offer).leaseId = part.id;
+                offer.leaseId = part.id;
             }
         }
         return part;

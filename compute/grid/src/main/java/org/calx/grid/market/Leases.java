@@ -67,15 +67,14 @@ public final class Leases implements Hours {
         this.settlement = settlement;
         this.bills = bills;
         money = journal.leases();
-        contractRules = new ContractRules(
-                grid, grid.clock, grid.runtime, grid.policy, grid.accounts, grid.leases, grid.forwardDeals);
+        contractRules = new ContractRules(grid.clock, grid.runtime, grid.policy, grid.accounts, grid.leases, grid.forwardDeals);
         fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills), contractRules);
         userBudgets = new UserBudgets(grid);
         renewals =
-                new RenewalRules(grid, grid.clock, grid.parties, grid.supply, grid.leaseStates, pricing, userBudgets);
+                new RenewalRules(grid.clock, grid.parties, grid.supply, grid.leaseStates, pricing, userBudgets);
         extensions = new Extensions(grid, matcher, renewals, fees, bills, money, userBudgets, contractRules);
         jobMatcher = new JobMatcher(
-                grid, matcher, new FailedStarts(grid, grid.clock, grid.customers, grid.leases, grid.leaseStates));
+                grid, matcher, new FailedStarts(grid.clock, grid.customers, grid.leases, grid.leaseStates));
         rentals = new Rentals(grid, grid.clock, grid.policy, grid.relations, grid.clusters, grid.leases);
     }
 
@@ -132,7 +131,7 @@ public final class Leases implements Hours {
             matcher.running.use(match, lease);
             if (match.resold() != null) {
                 Lease.Resale offer = match.resold().resale;
-                grid.changed(match.resold()).offerRest(new Lease.Resale(offer.fromS(), offer.priceMicros(), lease.id));
+                match.resold().offerRest(new Lease.Resale(offer.fromS(), offer.priceMicros(), lease.id));
             }
             return lease;
         });
@@ -224,7 +223,7 @@ public final class Leases implements Hours {
 
     /** Takes the exchange's answer to a hold. @return the lease if that was its first */
     Optional<Lease> onHold(Escrow.Movement hold, RejectReason reason) {
-        Lease lease = grid.changed(grid.leases.find(hold.reference()).orElseThrow());
+        Lease lease = grid.leases.find(hold.reference()).orElseThrow();
         lease.onHoldAnswered(reason);
         boolean accepted = reason == RejectReason.NONE;
         if (accepted) {
@@ -359,12 +358,12 @@ public final class Leases implements Hours {
 
     /** Moves the end to a later time on the same nodes. The caller sees to its rent. */
     void prolong(Lease lease, long endS) {
-        grid.changed(lease).prolong(endS, placement -> grid.book(lease, placement));
+        lease.prolong(endS, placement -> grid.book(lease, placement));
     }
 
     /** Moves the end to an earlier time, and drops an extension that waits for its money. */
     void cut(Lease lease, long endS) {
-        grid.changed(lease).cut(endS, grid.nowS());
+        lease.cut(endS, grid.nowS());
     }
 
     private void stop(Lease lease, LeaseState state, String reason) {

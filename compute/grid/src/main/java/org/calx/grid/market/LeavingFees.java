@@ -31,7 +31,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
     /** Binds both sides to the last hours of a workload's own lease. */
     void commit(Lease lease, long fromS, long toS) {
         if (lease.tier != Tier.SPOT && fromS < toS) {
-            grid.changed(lease).commit(fromS, toS, grid.nowS());
+            lease.commit(fromS, toS, grid.nowS());
             if (grid.hasFirmLeases) {
                 lease.bindProvider();
             }
@@ -51,9 +51,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
             long priceMicros = Objects.requireNonNullElseGet(
                     resold.placements.getFirst().costMicros,
                     () -> resold.pricesMicros.floorEntry(want.fromS()).getValue());
-            costMicros = new ContractRules(
-                                    grid,
-                                    grid.clock,
+            costMicros = new ContractRules(grid.clock,
                                     grid.runtime,
                                     grid.policy,
                                     grid.accounts,
@@ -81,7 +79,7 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
             settlement.payFee(lease, feeMicros(lease), fromS(lease), toS(lease));
             damages.onReleased(lease, isExcused(lease));
         }
-        grid.changed(lease).commitUntil(0);
+        lease.commitUntil(0);
     }
 
     private boolean isOwed(Lease lease) {

@@ -65,15 +65,15 @@ public final class Lifecycle {
                 grid.workloads,
                 leases,
                 new Reconnects(grid.clock, grid.runtime));
-        places = new Places(grid, grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher);
+        places = new Places(grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher);
         diskGrace = DiskParts.grace(grid);
         successions = new Successions(grid, leases);
-        fallbacks = new Fallbacks(grid, grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
+        fallbacks = new Fallbacks(grid.clock, grid.bars, grid.leaseStates, grid.actor, grid.clusters, leases);
         draws = new Draws(grid, leases, repairs, fallbacks, new UserBudgets(grid));
         // An outage before the next review would leave workloads on released hours, which nobody pays for.
         leases.onRelease(draws::review);
         jobRentals = new JobRentals(grid, leases.matcher, leases);
-        failureNotices = new FailureNotices(grid, grid.clock, grid.notifier);
+        failureNotices = new FailureNotices(grid.clock, grid.notifier);
         preemptions = new Preemptions(
                 grid.clock,
                 grid.notifier,
@@ -107,7 +107,7 @@ public final class Lifecycle {
                 leases.reject(lease, "its job was cancelled");
             }
             if (lease.state == LeaseState.RESERVED) {
-                lease.wakeAt(advance(lease));
+                review(lease);
             }
         });
     }
@@ -122,7 +122,7 @@ public final class Lifecycle {
                 .toList();
         if (!due.isEmpty()) {
             grid.transact(() -> {
-                due.stream().filter(Lease::isOpen).forEach(lease -> lease.wakeAt(advance(lease)));
+                due.stream().filter(Lease::isOpen).forEach(this::review);
                 return null;
             });
         }
@@ -136,6 +136,13 @@ public final class Lifecycle {
                             dueS -> Environment.announceDue(Instant.ofEpochSecond(dueS), Instant.ofEpochSecond(nowS)));
         }
         return !due.isEmpty();
+    }
+
+    private void review(Lease lease) {
+        long wakeS = advance(lease);
+        // Storing a change wakes the lease, which its own review must not do.
+        grid.leases.flush(lease);
+        lease.wakeAt(wakeS);
     }
 
     /** @return when to look again */
@@ -223,10 +230,10 @@ public final class Lifecycle {
             return false;
         }
         Optional<Lease> next = successions.handOver(lease);
-        grid.changed(lease).use.hasExpired = true;
+        lease.use.hasExpired = true;
         leases.end(lease, "ended");
         // In this transaction, so that no plan lacks its jobs.
-        next.ifPresent(found -> found.wakeAt(advance(found)));
+        next.ifPresent(this::review);
         draws.review(lease);
         return true;
     }

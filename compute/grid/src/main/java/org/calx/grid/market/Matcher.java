@@ -77,7 +77,7 @@ public final class Matcher {
         this.pricing = pricing;
         this.carbon = carbon;
         pledged = new PledgedHours(grid.clock, grid.accounts, grid.nodes, grid.contractValues);
-        running = new RunningOffers(grid, grid.clock, grid.clusters);
+        running = new RunningOffers(grid.clock, grid.clusters);
     }
 
     /** The best match. @throws ApiException saying why there is none */

@@ -13,16 +13,13 @@ import org.calx.grid.state.Order;
 import org.calx.grid.state.Order.Window;
 import org.calx.grid.state.Placement;
 import org.calx.grid.state.Table;
-import org.calx.grid.state.parts.Transactions;
 
 /**
  * Keeps an offer's other hours on offer when a window within it is sold.
  *
  * @param book puts a new part into the book, with its offer's place in time
  */
-record OfferParts(
-        Transactions transactions,
-        Table<Order> orders,
+record OfferParts(Table<Order> orders,
         Leases leases,
         Consumer<Order> book,
         LongFunction<Optional<ContractLot>> lots) {
@@ -45,7 +42,7 @@ record OfferParts(
         if (otherNodes > 0) {
             add(offer, sold, otherNodes, offer.leaseId);
         }
-        transactions.changed(offer).nodes = offer.filledNodes;
+        offer.nodes = offer.filledNodes;
     }
 
     /** Offers those of an offer's whole hours that a lease has. */

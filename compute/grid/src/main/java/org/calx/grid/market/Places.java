@@ -21,16 +21,13 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Parties;
 import org.calx.grid.state.parts.Tenancies;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.account.Notice;
 
 /**
  * Keeps workloads on their nodes. Hours that have not begun can change nodes within their cluster at no cost to anybody, so they move to
  * their buyer's workload, and away from a stranger's. Where they cannot, that stranger gets notice.
  */
-record Places(
-        Transactions transactions,
-        GridClock clock,
+record Places(GridClock clock,
         Parties parties,
         Tenancies tenancies,
         Table<FirmContract> contracts,
@@ -162,10 +159,10 @@ record Places(
             Lease lease = tenancies.leases().get(job.leaseId);
             long atS = displacedS(lease, job);
             if (atS == Tenancy.NEVER) {
-                transactions.changed(job).displacedS = 0;
+                job.displacedS = 0;
                 tenancies.states().note(lease, "its node is no longer needed for another buyer");
             } else if (atS != job.displacedS) {
-                transactions.changed(job).displacedS = atS;
+                job.displacedS = atS;
                 tenancies.states().note(lease, describe(atS));
                 Notice notice = Notice.of(Notice.Topic.RENTAL_ENDING)
                         .about(lease.id)

@@ -61,7 +61,7 @@ public final class Plans {
     public void setFeatures(Cluster cluster, Collection<String> features) {
         Set<String> known = validFeatures(features);
         if (!known.equals(cluster.features)) {
-            grid.transact(() -> grid.changed(cluster).features = known);
+            grid.transact(() -> cluster.features = known);
         }
     }
 
@@ -173,7 +173,7 @@ public final class Plans {
             if (lease.state == LeaseState.RUNNING
                     && lease.clusterId == cluster.id
                     && lease.use.hasLoginProcesses != used.contains(lease.place())) {
-                grid.transact(() -> grid.changed(lease).use.hasLoginProcesses = used.contains(lease.place()));
+                grid.transact(() -> lease.use.hasLoginProcesses = used.contains(lease.place()));
             }
         }
         return new Drawing.ClusterDraws(draws(cluster));
@@ -207,7 +207,7 @@ public final class Plans {
                     && job.attemptBytes == 0
                     && job.attempt == each.attempt()
                     && grid.leases.get(job.leaseId).clusterId == cluster.id) {
-                grid.transact(() -> grid.changed(job).attempt++);
+                grid.transact(() -> job.attempt++);
             }
         }
         return stamps(

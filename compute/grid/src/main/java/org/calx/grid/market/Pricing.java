@@ -44,7 +44,7 @@ public final class Pricing {
         if (!cluster.prices.containsKey(model) && cluster.prices.size() >= Registry.MAX_MODELS) {
             throw GridErrors.LIMIT_REACHED.because("a cluster prices at most " + Registry.MAX_MODELS + " models");
         }
-        Price old = grid.changed(cluster).prices.put(model, price);
+        Price old = cluster.prices.put(model, price);
         if (old != null && !hasSameAmounts(old, price)) {
             cluster.priceTaxBps.remove(model);
         }

@@ -173,7 +173,7 @@ public final class Registry {
                                     signed.node().name(), reason + reclaim(cluster, signed.node(), known))),
                             () -> {
                                 takeOver(signed.node(), known);
-                                Node node = known == null ? grid.nodes.add(new Node()) : grid.changed(known);
+                                Node node = known == null ? grid.nodes.add(new Node()) : known;
                                 if (known != null) {
                                     grid.detach(known);
                                 }
@@ -219,7 +219,7 @@ public final class Registry {
         List<Node> owned = others(spec, known).stream()
                 .filter(other -> other.ownerId == cluster.accountId)
                 .toList();
-        owned.forEach(other -> grid.changed(other).reclaimed = true);
+        owned.forEach(other -> other.reclaimed = true);
         return owned.isEmpty()
                 ? ""
                 : "; you have its title, so it gets no new leases, and you can register it once the present ones end";
@@ -227,7 +227,7 @@ public final class Registry {
 
     private void takeOver(NodeSpec spec, Node known) {
         for (Node other : others(spec, known)) {
-            grid.changed(other).removed = true;
+            other.removed = true;
             grid.detach(other);
         }
     }
@@ -302,7 +302,7 @@ public final class Registry {
 
     private void change(Node node, boolean silent, NodeState state) {
         boolean wasDown = node.isDown();
-        grid.changed(node).silent = silent;
+        node.silent = silent;
         if (state == NodeState.FAILED && node.state != NodeState.FAILED) {
             node.outages.add(new Node.Outage(grid.nowS(), Long.MAX_VALUE));
             node.twin.fail();
@@ -365,12 +365,12 @@ public final class Registry {
             requireNoFolders(cluster, nodeName.flatMap(cluster::serverAt));
         }
         for (Node node : nodes) {
-            grid.changed(node).removed = true;
+            node.removed = true;
             grid.detach(node);
             new Servers(grid).remove(cluster, node.spec.name());
         }
         if (nodeName.isEmpty()) {
-            grid.changed(cluster).left = true;
+            cluster.left = true;
             grid.agents.values().removeIf(cluster::equals);
         }
     }

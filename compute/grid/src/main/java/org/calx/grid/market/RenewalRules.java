@@ -16,16 +16,13 @@ import org.calx.grid.state.parts.LeaseStates;
 import org.calx.grid.state.parts.MarketPolicy;
 import org.calx.grid.state.parts.Parties;
 import org.calx.grid.state.parts.Supply;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.account.Notice;
 
 /**
  * The terms on which a lease renews. Its price rises only after its fixed time, after a notice, and as far as its buyer has accepted.
  * The price is then fixed again.
  */
-record RenewalRules(
-        Transactions transactions,
-        GridClock clock,
+record RenewalRules(GridClock clock,
         Parties parties,
         Supply supply,
         LeaseStates leaseStates,
@@ -51,7 +48,7 @@ record RenewalRules(
         }
         long priceMicros = Math.min(rise.priceMicros(), askedMicros(lease));
         if (priceMicros <= renewal.priceMicros) {
-            return Optional.of(() -> transactions.changed(lease).renewal.rise = null);
+            return Optional.of(() -> lease.renewal.rise = null);
         }
         return lease.withHeldTaxMicros(priceMicros) <= renewal.acceptedPriceMicros
                 ? Optional.of(() -> fix(lease, priceMicros))

@@ -177,7 +177,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
         if (coveredS <= lease.endS) {
             return;
         }
-        grid.changed(lease).renewal.wasNodeDown = lease.current(lease.endS).stream()
+        lease.renewal.wasNodeDown = lease.current(lease.endS).stream()
                 .anyMatch(placement -> placement.node != null && placement.node.isDown());
         lease.renewal.lacksPlace = false;
         try {
@@ -187,10 +187,10 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
                 // A replica has no checkpoint to deliver, so it serves for as long as its node is there.
                 endS = Math.min(endS, offeredS);
             }
-            endS = new Places(grid, grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher)
+            endS = new Places(grid.clock, grid.parties, grid.tenancies, grid.contracts, leases.matcher)
                     .clearUntilS(lease, Math.min(endS, coveredS));
             if (endS == lease.endS) {
-                grid.changed(lease).renewal.soldS = endS;
+                lease.renewal.soldS = endS;
                 throw GridErrors.NO_CAPACITY.because(Places.describe(endS));
             }
             grid.actor.set(lease.accountId, lease.userId);
@@ -248,7 +248,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             return stepS;
         }
 
-        leases.settlement.releaseSurplus(grid.changed(lease));
+        leases.settlement.releaseSurplus(lease);
         long allowedMicros = new Funds(grid.runtime, grid.settings, grid.customers).allowanceMicros(lease.accountId);
         long allowedS =
                 LeaseUse.affordableS(Math.min(allowedMicros, priceMicros * lease.units), priceMicros, lease.units);
@@ -292,7 +292,7 @@ public record Renewals(Grid grid, Leases leases, Pricing pricing) {
             return;
         }
         if (reason == RejectReason.NONE) {
-            grid.changed(lease).renewal.problem = null;
+            lease.renewal.problem = null;
             lease.renewal.retryS = 0;
         } else {
             leases.renewals.warn(lease, reason.text());

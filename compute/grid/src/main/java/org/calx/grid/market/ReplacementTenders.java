@@ -20,7 +20,6 @@ import org.calx.grid.state.parts.DamagesTest;
 import org.calx.grid.state.parts.ForwardDeals;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Parties;
-import org.calx.grid.state.parts.Transactions;
 
 /**
  * Tests the damages of a terminated contract by a tender for its remaining months, which belongs to the injured party.
@@ -29,9 +28,7 @@ import org.calx.grid.state.parts.Transactions;
  * answer can be signed, so a friend of the injured party must beat every rival. A friend of the defaulter needs the injured party's
  * signature. Contracts of release 0.6.0 follow {@link OfferedDamages} instead.
  */
-record ReplacementTenders(
-        Transactions transactions,
-        GridClock clock,
+record ReplacementTenders(GridClock clock,
         Settings settings,
         Parties parties,
         ForwardDeals forwardDeals,
@@ -66,7 +63,7 @@ record ReplacementTenders(
                 signed.pricing(),
                 signed.grade(),
                 signed.region());
-        transactions.changed(contract).damagesTest.tenderId =
+        contract.damagesTest.tenderId =
                 forwardDeals.tenders().add(tender).id;
         holdEstate(tender, contract);
         new ContractNotices(settings, parties.notifier()).both(contract, "damages_tested", 0, tender.expiresS);
@@ -117,9 +114,8 @@ record ReplacementTenders(
     private void holdEstate(Tender tender, FirmContract contract) {
         Account defaulter = defaulter(contract);
         if (defaulter.closeOut != null
-                && contract.damagesTest.lossMicros < 0
-                && defaulter.closeOut.tenderIds.add(tender.id)) {
-            transactions.changed(defaulter);
+                && contract.damagesTest.lossMicros < 0) {
+            defaulter.closeOut.tenderIds.add(tender.id);
         }
     }
 
@@ -215,10 +211,9 @@ record ReplacementTenders(
             return;
         }
         boolean areAnswersClosed = clock.nowS() >= tender.answersEndS();
-        if (areAnswersClosed
-                && tender.answers.removeIf(
-                        answer -> !mayAnswer(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer))) {
-            transactions.changed(tender);
+        if (areAnswersClosed) {
+            tender.answers.removeIf(
+                    answer -> !mayAnswer(contract, answer.providerId()) || !tenders.canBeSigned(tender, answer));
         }
         if (areAnswersClosed && tender.answers.isEmpty() || !parties.customers().mayTrade(tender.accountId)) {
             end(tender, contract, 0);
@@ -239,7 +234,7 @@ record ReplacementTenders(
             long curveMicros = tender.terms.pricing() == ContractPricing.FIXED
                     ? value.curveMeanMicros(month -> month.startS >= tender.terms.startS())
                     : 0;
-            transactions.changed(contract).damagesTest.neutralMicros = curveMicros + contract.basisMicros;
+            contract.damagesTest.neutralMicros = curveMicros + contract.basisMicros;
         }
     }
 
@@ -253,11 +248,11 @@ record ReplacementTenders(
     }
 
     private void end(Tender tender, FirmContract contract, long correctionMicros) {
-        transactions.changed(contract).damagesTest.correctionMicros = correctionMicros;
-        transactions.changed(tender).isTesting = false;
+        contract.damagesTest.correctionMicros = correctionMicros;
+        tender.isTesting = false;
         tender.isClosed = true;
         if (defaulter(contract).closeOut != null) {
-            transactions.changed(defaulter(contract)).closeOut.tenderIds.remove(tender.id);
+            defaulter(contract).closeOut.tenderIds.remove(tender.id);
         }
         new ContractNotices(settings, parties.notifier()).both(contract, "damages_final", 0, 0);
     }
@@ -285,7 +280,7 @@ record ReplacementTenders(
         long unconfirmedMicros = Math.max(0, -unreplacedMicros);
         long confirmedMicros = FirmContract.gainMicros(
                 Math.max(lossMicros, test.lossMicros) + unconfirmedMicros, value.rentMicros(tender::covers));
-        long gainMicros = transactions.changed(defaulter).closeOut.takeGain(confirmedMicros);
+        long gainMicros = defaulter.closeOut.takeGain(confirmedMicros);
         tenders.contracts().damages.payCreditors(contract, gainMicros);
         return changeMicros - gainMicros;
     }

@@ -130,7 +130,7 @@ record Requeues(
     }
 
     private void interrupt(Lease lease, Job job) {
-        transactions.changed(lease).use.isInterrupted = true;
+        lease.use.isInterrupted = true;
         if (isPlainJob(job)) {
             // A preempted job already says why it waits.
             workloadStates.interrupt(
@@ -212,7 +212,7 @@ record Requeues(
         for (Job job : List.copyOf(lease.jobs)) {
             if (job.wish != null && job.wish.leaseId() == 0) {
                 lease.jobs.remove(job);
-                transactions.changed(job).leaseId = 0;
+                job.leaseId = 0;
                 job.retryS = clock.nowS() + RETRY_HOLD_S;
                 job.message = reason;
             }

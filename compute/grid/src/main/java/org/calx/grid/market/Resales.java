@@ -115,7 +115,7 @@ public final class Resales {
     }
 
     private void list(Lease lease, Lease.Resale offer) {
-        grid.changed(lease).offerRest(offer);
+        lease.offerRest(offer);
         if (offer == null) {
             grid.resales.remove(lease);
         } else {

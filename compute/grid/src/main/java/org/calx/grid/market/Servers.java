@@ -41,9 +41,9 @@ public record Servers(Grid grid) {
         Join join = request.join();
         Cluster own = Registry.newCluster(join);
         String node = Clustering.nodeOf(request.address());
-        Cluster cluster = grid.changed(Optional.ofNullable(grid.agents.get(own.secretDigest))
+        Cluster cluster = Optional.ofNullable(grid.agents.get(own.secretDigest))
                 .or(() -> inviting(join.token(), own.secretDigest))
-                .orElseGet(() -> named(join)));
+                .orElseGet(() -> named(join));
         Server server = cluster.serverOf(own.secretDigest).orElseGet(() -> add(cluster, node, own));
         if (server.address != null && !server.node().equals(node)) {
             throw GridErrors.WRONG_STATE.because("this server has joined as " + server.node());
@@ -119,7 +119,6 @@ public record Servers(Grid grid) {
     /** Ends the access of a node's own agent, if it has one. */
     void remove(Cluster cluster, String node) {
         cluster.serverAt(node).ifPresent(server -> {
-            grid.changed(cluster);
             grid.agents.remove(server.secretDigest);
             server.hasLeft = true;
         });
@@ -135,7 +134,7 @@ public record Servers(Grid grid) {
                 server.features = features;
                 server.faults = faults;
                 server.bitsPerS = bitsPerS;
-                return grid.changed(cluster).interconnect = slowestLink(cluster).orElse(cluster.interconnect);
+                return cluster.interconnect = slowestLink(cluster).orElse(cluster.interconnect);
             });
         }
     }

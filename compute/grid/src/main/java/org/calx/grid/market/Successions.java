@@ -140,7 +140,7 @@ record Successions(Grid grid, Leases leases) {
             return Optional.of(carry(lease, idle));
         }
         next.ifPresent(found -> {
-            grid.changed(lease).use.heirId = found.id;
+            lease.use.heirId = found.id;
             move(lease, fitting, found);
         });
         return next.or(() -> restartElsewhere(lease));
@@ -171,9 +171,10 @@ record Successions(Grid grid, Leases leases) {
                 job.carriedUnits =
                         OwnHours.unitsOf(job, lease.current(lease.endS).getFirst());
             }
-            grid.changed(job).leaseId = next.id;
+            job.leaseId = next.id;
         }
-        grid.changed(next).jobs.addAll(0, jobs);
+        next.jobs.addAll(0, jobs);
+        next.wake();
         lease.jobs.removeAll(jobs);
         next.use.hasLoginProcesses = lease.use.hasLoginProcesses;
     }
@@ -212,7 +213,7 @@ record Successions(Grid grid, Leases leases) {
         grid.leaseStates.move(own, LeaseState.RESERVED);
         leases.open(own);
         link(own, lease);
-        grid.changed(lease).use.heirId = own.id;
+        lease.use.heirId = own.id;
         move(lease, List.copyOf(lease.jobs), own);
         return own;
     }

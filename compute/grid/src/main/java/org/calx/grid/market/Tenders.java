@@ -118,7 +118,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                                 && old.priceMicros() == answer.get().priceMicros())) {
             return tender;
         }
-        grid.changed(tender).answers.removeIf(old -> old.providerId() == providerId);
+        tender.answers.removeIf(old -> old.providerId() == providerId);
         answer.ifPresent(made -> {
             tender.lastAnswerId = made.id();
             tender.answers.add(made);
@@ -196,7 +196,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     }
 
     private ReplacementTenders replacements() {
-        return new ReplacementTenders(grid, grid.clock, grid.settings, grid.parties, grid.forwardDeals, this);
+        return new ReplacementTenders(grid.clock, grid.settings, grid.parties, grid.forwardDeals, this);
     }
 
     /** Cancels an account's tender. */
@@ -205,7 +205,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         if (tender.isTesting) {
             throw GridErrors.WRONG_STATE.because("tender " + tenderId + " tests damages, and ends by itself");
         }
-        grid.changed(tender).isClosed = true;
+        tender.isClosed = true;
         return tender;
     }
 
@@ -248,7 +248,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     void free(Tender tender) {
         Optional.ofNullable(grid.leases.get(tender.lotId)).ifPresent(lot -> {
             contracts.leases.free(lot);
-            grid.changed(tender).lotId = 0;
+            tender.lotId = 0;
         });
     }
 
@@ -325,7 +325,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
     private FirmContract.Party party(int accountId) {
         FirmContract.Party party = new FirmContract.Party();
         party.accountId = accountId;
-        party.depositPercent = new Deposits(grid, grid.runtime, grid.customers, grid.accounts).percent(accountId);
+        party.depositPercent = new Deposits(grid.runtime, grid.customers, grid.accounts).percent(accountId);
         return party;
     }
 
@@ -350,7 +350,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
         free(tender);
         Match match = match(tender, answer, draft.months.getFirst().priceMicros);
         FirmContract contract = contracts.sign(draft, match);
-        grid.changed(tender).isClosed = true;
+        tender.isClosed = true;
         tender.acceptedAnswerId = answer.id();
         tender.contractId = contract.id;
         return contract;
@@ -377,7 +377,7 @@ public record Tenders(Grid grid, Matcher matcher, FirmContracts contracts) {
                     if (tender.isTesting) {
                         replacements().advance(tender);
                     } else {
-                        grid.changed(tender).isClosed = true;
+                        tender.isClosed = true;
                     }
                 }
                 return null;

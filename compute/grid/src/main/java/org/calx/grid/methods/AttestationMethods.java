@@ -139,7 +139,7 @@ record AttestationMethods(GridService service, ServiceMethods<Grid> methods, Gpu
             throw WRONG_STATE.because("this device has attested under another UUID");
         }
         grid.sql().update("INSERT INTO gpu_identity VALUES (?, ?) ON CONFLICT DO NOTHING", uuid, device.id());
-        grid.changed(node).proofs.provedS.put(uuid, node.proofs.nonceS);
+        node.proofs.provedS.put(uuid, node.proofs.nonceS);
         return new AttestedGpu(uuid, device.id(), device.chip());
     }
 
@@ -168,7 +168,7 @@ record AttestationMethods(GridService service, ServiceMethods<Grid> methods, Gpu
             throw NOT_FOUND.because("no device has attested under this UUID");
         }
         Optional.ofNullable(grid.gpus.get(uuid))
-                .ifPresent(node -> grid.changed(node).proofs.provedS.remove(uuid));
+                .ifPresent(node -> node.proofs.provedS.remove(uuid));
         return "ok";
     }
 }

@@ -96,9 +96,7 @@ final class AvailabilityMethods {
     AvailabilityMethods(GridService service, ServiceMethods<Grid> methods) {
         this.service = service;
         this.methods = methods;
-        listings = new Listings(
-                service.grid,
-                service.grid.clock,
+        listings = new Listings(service.grid.clock,
                 service.grid.policy,
                 service.grid.customers,
                 service.grid.supply,

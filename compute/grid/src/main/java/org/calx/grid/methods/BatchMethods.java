@@ -184,7 +184,7 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
             if (node == null) {
                 rejected.add(new Rejection(share.node(), "it is not registered"));
             } else if (!shape.equals(node.reportedShare)) {
-                service.grid.changed(node).reportedShare = shape;
+                node.reportedShare = shape;
             }
         }
         return new Outcome(shares.size() - rejected.size(), rejected);
@@ -197,7 +197,7 @@ record BatchMethods(GridService service, ServiceMethods<Grid> methods) {
             if (node == null) {
                 rejected.add(new Rejection(platform.node(), "it is not registered"));
             } else if (!platform.equals(node.reportedPlatform)) {
-                service.grid.changed(node).reportedPlatform = platform;
+                node.reportedPlatform = platform;
             }
         }
         return new Outcome(platforms.size() - rejected.size(), rejected);

@@ -342,7 +342,7 @@ record BuyerMethods(GridService service, ServiceMethods<Grid> methods, AccountNa
                     Long micros = request.amount()
                             .map(amount -> Amounts.micros("amount", amount))
                             .orElse(null);
-                    Account account = grid.changed(grid.account(caller.accountId()));
+                    Account account = grid.account(caller.accountId());
                     new UserBudgets(grid).requireUnlimited(account.accountId);
                     account.budgetMicros = micros;
                     return service.bills.spending(account);

@@ -54,7 +54,6 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.Tender;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.ForwardDeals;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.model.Rating;
 import org.calx.service.ServiceMethods;
 import org.calx.service.ServiceRuntime;
@@ -97,7 +96,6 @@ final class ContractMethods {
             Optional.empty(),
             Optional.empty());
 
-    private final Transactions transactions;
     private final ServiceRuntime runtime;
     private final Customers customers;
     private final ForwardDeals forwardDeals;
@@ -107,9 +105,7 @@ final class ContractMethods {
     private final TitleSecurity titleSecurity;
     private final Deposits deposits;
 
-    ContractMethods(
-            Transactions transactions,
-            ServiceRuntime runtime,
+    ContractMethods(ServiceRuntime runtime,
             Customers customers,
             ForwardDeals forwardDeals,
             Tenders tenders,
@@ -117,13 +113,12 @@ final class ContractMethods {
             ContractViews views) {
         this.tenders = tenders;
         this.methods = methods;
-        this.transactions = transactions;
         this.runtime = runtime;
         this.customers = customers;
         this.forwardDeals = forwardDeals;
         this.views = views;
-        titleSecurity = new TitleSecurity(transactions, runtime, forwardDeals.contracts());
-        deposits = new Deposits(transactions, runtime, customers, customers.accounts());
+        titleSecurity = new TitleSecurity(runtime, forwardDeals.contracts());
+        deposits = new Deposits(runtime, customers, customers.accounts());
     }
 
     void declare() {

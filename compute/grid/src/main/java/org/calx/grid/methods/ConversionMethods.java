@@ -91,7 +91,7 @@ record ConversionMethods(GridService service, ServiceMethods<Grid> methods) {
                 command("cancel_basis", TRADE, "Withdraws a basis quote.", new BasisId(6), QUOTE)
                         .errors(NOT_FOUND),
                 (caller, request) -> {
-                    BasisQuote quote = grid.changed(grid.quotes.owned(caller.accountId(), request.quoteId()));
+                    BasisQuote quote = grid.quotes.owned(caller.accountId(), request.quoteId());
                     quote.isWithdrawn = true;
                     return view(quote);
                 });

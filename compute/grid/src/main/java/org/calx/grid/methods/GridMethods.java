@@ -39,7 +39,10 @@ public final class GridMethods {
     public static void declare(GridService service, ServiceApi api, ConfigFile config) {
         Grid grid = service.grid;
         ServiceMethods<Grid> methods = new ServiceMethods<>(grid.runtime, api, service::transact);
-        methods.beforeEach((_, caller) -> grid.actor.set(caller));
+        methods.beforeEach((_, caller) -> {
+            grid.actor.set(caller);
+            grid.actor.beginQuery();
+        });
         methods.beforeEachCommand((_, _) -> grid.actor.beginCommand());
         GridOrphans.declare(service, api);
         new SharingMethods(service, methods).declare();
@@ -71,7 +74,7 @@ public final class GridMethods {
         new HedgeRequestMethods(grid.hedgeRequests, service.hedgeRequests, methods).declare();
         ContractViews views =
                 new ContractViews(grid, grid.clock, grid.policy, grid.clusters, grid.contractValues, service.tenders);
-        new ContractMethods(grid, grid.runtime, grid.customers, grid.forwardDeals, service.tenders, methods, views)
+        new ContractMethods(grid.runtime, grid.customers, grid.forwardDeals, service.tenders, methods, views)
                 .declare();
         new BudgetMethods(grid, grid.customers, new UserBudgets(grid), service.bills, methods).declare(api);
         new ChartMethods(service, methods).declare();

@@ -76,7 +76,7 @@ record GridOrphans<T extends Document>(Grid grid, Table<T> table, Function<T, St
             found.filter(_ -> order.state == OrderState.OPEN).ifPresent(ending);
             return false;
         }
-        found.ifPresent(document -> grid.changed(document).orphanedS = grid.nowS());
+        found.ifPresent(document -> document.orphanedS = grid.nowS());
         return found.isPresent();
     }
 
@@ -85,7 +85,7 @@ record GridOrphans<T extends Document>(Grid grid, Table<T> table, Function<T, St
     public void keep(Transaction sql, Made thing, Caller admin) {
         int userId = grid.runtime.makers().people().personOf(admin);
         find(thing).ifPresent(document -> {
-            grid.changed(document).orphanedS = 0;
+            document.orphanedS = 0;
             if (grid.runtime.makers().people().hasLeft(sql, thing.accountId(), document.userId)) {
                 takeOver(document, userId);
                 for (Lease lease : grid.account(document.accountId).leases) {
@@ -98,7 +98,7 @@ record GridOrphans<T extends Document>(Grid grid, Table<T> table, Function<T, St
     }
 
     private void takeOver(Document document, int userId) {
-        grid.changed(document).userId = userId;
+        document.userId = userId;
         document.ownerId = userId;
     }
 

@@ -259,7 +259,7 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                         .errors(NOT_FOUND),
                 (caller, request) -> {
                     long micros = Amounts.micros("price", request.price());
-                    grid.changed(grid.clusters.owned(caller.accountId(), request.clusterId())).storagePriceMicros =
+                    grid.clusters.owned(caller.accountId(), request.clusterId()).storagePriceMicros =
                             micros;
                     return request;
                 });

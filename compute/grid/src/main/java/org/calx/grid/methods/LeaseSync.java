@@ -59,11 +59,11 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
 
     private void shareFacts(ServiceApi api, LeaseFacts facts) {
         Grid grid = service.grid;
-        Deposits deposits = new Deposits(grid, grid.runtime, grid.customers, grid.accounts);
+        Deposits deposits = new Deposits(grid.runtime, grid.customers, grid.accounts);
         LeaseTotals totals = new LeaseTotals(grid, grid.clock, grid.settings, grid.leases, grid.contracts);
-        TitleSecurity titles = new TitleSecurity(grid, grid.runtime, grid.contracts);
+        TitleSecurity titles = new TitleSecurity(grid.runtime, grid.contracts);
         RentSecurity rents =
-                new RentSecurity(grid, grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
+                new RentSecurity(grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
         AccountReports reports = service.defaulters.accountReports;
         SharedFacts.CONTRACT_DEPOSIT.serve(
                 api,

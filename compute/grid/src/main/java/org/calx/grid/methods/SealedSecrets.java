@@ -68,7 +68,6 @@ record SealedSecrets<T extends Document>(Transactions transactions, Table<T> tab
                     Optional.ofNullable(value.text())
                             .flatMap(text -> batch.reseal(JobSecrets.purpose(document), text))
                             .ifPresent(text -> {
-                                transactions.changed(document);
                                 value.setter().accept(text);
                             });
                 }

@@ -121,7 +121,7 @@ record SecretMethods(
             throw GridErrors.LIMIT_REACHED.because("the account has no room for more secrets; delete some");
         }
         old.ifPresent(replaced -> delete(accountId, replaced));
-        transactions.changed(account).secrets.put(secret.id(), secret);
+        account.secrets.put(secret.id(), secret);
         if (secret.ownerId() != StoredSecret.SHARED) {
             // It ends with its person, not with the key that has set it.
             Caller person = new Caller(accountId, caller.keyId(), 0, "", caller.scopes(), secret.ownerId(), "");
@@ -154,7 +154,7 @@ record SecretMethods(
     }
 
     private void forget(int accountId, String id) {
-        transactions.changed(customers.account(accountId)).secrets.remove(id);
+        customers.account(accountId).secrets.remove(id);
         runtime.makers().forget(transactions.sql(), KIND, id);
     }
 

@@ -321,7 +321,7 @@ record SellerMethods(GridService service, ServiceMethods<Grid> methods) {
                         new SetGroup(12, "g-7"),
                         "ok"),
                 (_, request) -> {
-                    grid.changed(grid.account(request.accountId())).group = Texts.line(request.group());
+                    grid.account(request.accountId()).group = Texts.line(request.group());
                     grid.relations.invalidate();
                     return "ok";
                 });

@@ -33,7 +33,7 @@ record SharingMethods(GridService service, ServiceMethods<Grid> methods) {
                         grid.jobs, grid.leases, grid.instances, grid.deployments)
                 .<Document>flatMap(table -> table.find(note.number(2)).stream())
                 .filter(thing -> thing.getClass().getSimpleName().equals(note.word(1)))
-                .forEach(thing -> grid.changed(thing).isShared = false));
+                .forEach(thing -> thing.isShared = false));
         SharingView example = new SharingView(Optional.of(8), true, true);
         methods.stored(
                 query(
@@ -94,7 +94,7 @@ record SharingMethods(GridService service, ServiceMethods<Grid> methods) {
                         .recovery()
                         .note(service.grid.sql(), UNSHARED, each.getClass().getSimpleName(), each.id);
             }
-            service.grid.changed(each).isShared = isShared;
+            each.isShared = isShared;
         }
         return new SharingView(Optional.of(thing.ownerId), isShared, true);
     }

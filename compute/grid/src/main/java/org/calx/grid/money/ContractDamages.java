@@ -56,7 +56,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             return;
         }
         FirmContract.Month month = contract.monthOf(lease);
-        grid.changed(contract).addRecourse(ContractValue.valueMicros(contract.netMicros(month.priceMicros), lostUnitS));
+        contract.addRecourse(ContractValue.valueMicros(contract.netMicros(month.priceMicros), lostUnitS));
         // After a dispute, days are settled at once.
         long intervalS =
                 Math.min(lease.settledS - fromS, grid.settings.paymentIntervalS() + grid.settings.disputeWindowS());
@@ -88,11 +88,11 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         }
         if (2 * usedUnitS > dueUnitS - excusedUnitS) {
             if (contract.cureDueS != 0 && lease.settledS > contract.outageS) {
-                grid.changed(contract).cureDueS = 0;
+                contract.cureDueS = 0;
             }
             return;
         }
-        grid.changed(contract).outageS = Math.max(contract.outageS, lease.settledS);
+        contract.outageS = Math.max(contract.outageS, lease.settledS);
         if (contract.cureDueS == 0 && lease.isLive()) {
             contract.cureDueS = grid.nowS() + FirmContract.CURE_S;
             new ContractNotices(grid.settings, grid.notifier).both(contract, "outage", 0, contract.cureDueS);
@@ -109,7 +109,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
                     .riseMicros(lease, lease.dispute.fromS(), lease.dispute.toS())
                     .orElse(null));
         } else {
-            grid.changed(contract).disputedLeaseIds.add(lease.id);
+            contract.disputedLeaseIds.add(lease.id);
             lease.valueDispute(riseMicros(contract, lease));
         }
     }
@@ -179,7 +179,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             leaseDamages().compensateRest(lease, fromS);
         } else {
             long unitS = lease.units * (lease.endS - fromS);
-            grid.changed(contract)
+            contract
                     .addRecourse(
                             ContractValue.valueMicros(contract.netMicros(contract.monthOf(lease).priceMicros), unitS));
             credit(contract, lease, new Lease.Claim(fromS, lease.endS, riseMicros(contract, lease)), unitS);
@@ -192,8 +192,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     private LeaseDamages leaseDamages() {
-        return new LeaseDamages(
-                grid, grid.curves, grid.leases, new ExcusedHours(grid, grid.clock, grid.runtime), escrow.journal());
+        return new LeaseDamages(grid.curves, grid.leases, new ExcusedHours(grid, grid.clock, grid.runtime), escrow.journal());
     }
 
     private long riseMicros(FirmContract contract, Lease lease) {
@@ -233,7 +232,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         boolean isGainPromised = contract.isTwoWay && !contract.isGainForCreditors;
         long gainMicros = isGainPromised ? FirmContract.gainMicros(lossMicros, cancelledMicros) : 0;
         settle(GridEntryType.CLOSE_OUT, contract, defaulter, Math.max(0, lossMicros) - gainMicros);
-        grid.changed(grid.account(contract.party(defaulter).accountId)).defaultedS = grid.nowS();
+        grid.account(contract.party(defaulter).accountId).defaultedS = grid.nowS();
         return gainMicros;
     }
 
@@ -283,7 +282,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** Pays an investor from the provider's deposit, for sold rent that will not come. */
     public void payInvestor(FirmContract contract, int investorId, long maxMicros) {
-        Held deposit = Held.security(grid.changed(contract), contract.provider);
+        Held deposit = Held.security(contract, contract.provider);
         Flow flow = new Flow(Purpose.CREDIT, deposit.accountId(), investorId, Flow.Booking.EARNINGS);
         escrow.journal()
                 .begin(GridEntryType.DEPOSIT_PAYOUT, contract)
@@ -294,12 +293,12 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     /** Pays a correction of damages from held security that no margin needs, and claims the rest from free cash. It is positive if the buyer pays. */
     public void correct(FirmContract contract, long micros) {
         FirmContract.Party payer = micros > 0 ? contract.buyer : contract.provider;
-        Held security = Held.security(grid.changed(contract), payer);
+        Held security = Held.security(contract, payer);
         Flow flow = flow(contract, Purpose.CREDIT, micros > 0);
         long spareMicros = new DepositMargin(grid.runtime, grid.settings.currency()).spareMicros(contract, payer);
         long heldMicros = Math.min(Math.abs(micros), spareMicros);
         if (heldMicros < Math.abs(micros)) {
-            grid.changed(grid.account(flow.payerId())).hasContractClaims = true;
+            grid.account(flow.payerId()).hasContractClaims = true;
         }
         escrow.journal()
                 .begin(GridEntryType.CLOSE_OUT_CORRECTION, contract)
@@ -311,7 +310,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
 
     /** Pays a part of a flow from its payer's held cash, its guarantors' in the order of their accounts, and its titles. It owes the rest. */
     void pay(Posting posting, FirmContract contract, Flow flow, Part part, int payeeId, long micros) {
-        FirmContract.Party payer = grid.changed(contract).party(contract.sideOf(flow.payerId()));
+        FirmContract.Party payer = contract.party(contract.sideOf(flow.payerId()));
         // A buyer that has bought its own rent pays itself, since its bill and both parties' earnings must show the
         // amount.
         if (micros <= 0 || payeeId == payer.accountId && part != Part.SOLD_RENT) {
@@ -340,7 +339,7 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
         }
         if (leftMicros > 0) {
             contract.claimedMicros += isDamages ? leftMicros : 0;
-            grid.changed(grid.account(payer.accountId)).hasContractClaims = true;
+            grid.account(payer.accountId).hasContractClaims = true;
             posting.owe(flow, part, payeeId, leftMicros);
         }
     }

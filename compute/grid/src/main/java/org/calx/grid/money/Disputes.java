@@ -131,7 +131,7 @@ public record Disputes(Grid grid, Metering metering, long deadlineS) {
 
     private void advance(Lease lease) {
         if (lease.disputeDueS == 0) {
-            grid.changed(lease).scheduleDispute(grid.nowS() + deadlineS);
+            lease.scheduleDispute(grid.nowS() + deadlineS);
             grid.note(
                     lease,
                     "the dispute is upheld at " + Instant.ofEpochSecond(lease.disputeDueS)

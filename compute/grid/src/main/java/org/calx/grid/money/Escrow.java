@@ -122,7 +122,7 @@ public final class Escrow {
             if (claim.accountId() == debtor.accountId
                     && !isCardMoney(claim)
                     && payments.withdrawClaim(grid.sql(), claim.id())) {
-                grid.changed(debtor).owedMicros -= claim.amount().micros();
+                debtor.owedMicros -= claim.amount().micros();
                 debtor.closeOut.addDebt(claim.toAccountId(), claim.amount().micros());
             }
         }
@@ -141,7 +141,6 @@ public final class Escrow {
         if (closeOut == null || closeOut.isDone || micros == 0) {
             return micros;
         }
-        grid.changed(grid.account(payeeId));
         long nettedMicros = Math.min(micros, closeOut.debtsMicros.getOrDefault(payerId, 0L));
         closeOut.addDebt(payerId, -nettedMicros);
         closeOut.receiptsMicros.merge(payerId, micros - nettedMicros, Long::sum);
@@ -203,7 +202,7 @@ public final class Escrow {
         if (kind == Kind.CLAIM) {
             // The debt counts from the first rejection until the hold is accepted.
             if (payment.isDone() ? payment.rejections() > 0 : payment.rejections() == 1) {
-                grid.changed(grid.account(payment.accountId())).owedMicros += payment.isDone() ? -micros : micros;
+                grid.account(payment.accountId()).owedMicros += payment.isDone() ? -micros : micros;
             }
             if (payment.isDone()) {
                 journal.payCollected(payment);

@@ -16,11 +16,9 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.ContractValue;
 import org.calx.grid.state.parts.Curves;
 import org.calx.grid.state.parts.ModelCurve;
-import org.calx.grid.state.parts.Transactions;
 
 /** Makes the provider of a firm lease that has no contract pay the rise of the curve on the hours that it does not deliver. */
-record LeaseDamages(
-        Transactions transactions, Curves curves, Table<Lease> leases, ExcusedHours excusedHours, GridJournal journal) {
+record LeaseDamages(Curves curves, Table<Lease> leases, ExcusedHours excusedHours, GridJournal journal) {
     /** So much lost time of a whole lease costs only its rent, since an unpaid claim stops all of a provider's sales. */
     private static final long FREE_LOSS_S = 24 * Amounts.HOUR_S;
 
@@ -46,7 +44,7 @@ record LeaseDamages(
 
     /** Pays for the hours that a lease has released, as if they had been undelivered then. */
     void compensateReleased(Lease lease) {
-        transactions.changed(lease).markUndelivered(lease.releasedMicros);
+        lease.markUndelivered(lease.releasedMicros);
         compensate(lease, lease.released, lease.units * (lease.released.toS() - lease.released.fromS()));
     }
 
@@ -68,8 +66,7 @@ record LeaseDamages(
     void compensateRest(Lease lease, long fromS) {
         riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
             long unitS = lease.units * (lease.endS - fromS);
-            transactions
-                    .changed(lease)
+            lease
                     .markUndelivered(
                             lease.origin == Lease.Origin.RESALE
                                     ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)

@@ -105,7 +105,7 @@ public record LeaseFacts(Grid grid, Bills bills) {
 
     /** Rent that is not in escrow depends on the buyer's paying it, and on the provider's passing it on. */
     private Rating worseRating(FirmContract firm) {
-        Deposits deposits = new Deposits(grid, grid.runtime, grid.customers, grid.accounts);
+        Deposits deposits = new Deposits(grid.runtime, grid.customers, grid.accounts);
         return Collections.max(List.of(deposits.rating(firm.accountId), deposits.rating(firm.provider.accountId)));
     }
 

@@ -82,7 +82,6 @@ public final class Metering {
         if (report.sequence() <= server.map(own -> own.reportSequence).orElse(cluster.reportSequence)) {
             return new Outcome(0, List.of());
         }
-        grid.changed(cluster);
         server.ifPresentOrElse(
                 own -> own.reportSequence = report.sequence(), () -> cluster.reportSequence = report.sequence());
         long agentId = server.map(own -> own.agentId).orElse(cluster.id);
@@ -143,7 +142,7 @@ public final class Metering {
                 // Drawn units are metered on the lease that pays for them.
                 for (long atS = fromS; atS < toS; atS = placement.drawEdgeAfterS(atS)) {
                     record(
-                                    grid.changed(lease),
+                                    lease,
                                     placement,
                                     atS,
                                     Math.min(toS, placement.drawEdgeAfterS(atS)),
@@ -186,7 +185,7 @@ public final class Metering {
             long untilS = Math.min(toS, Objects.requireNonNullElse(booking.usage.steps.higherKey(atS), toS));
             if (booking.usage.sum(atS, untilS) == 0 && !lostUsage.isBeforeRecovery(atS)) {
                 int units = (int) (lentUnitS(lender, booking, atS, untilS) / (untilS - atS));
-                record(grid.changed(lender), booking, atS, untilS, Math.min(units, booking.units));
+                record(lender, booking, atS, untilS, Math.min(units, booking.units));
             }
             atS = untilS;
         }
@@ -264,7 +263,6 @@ public final class Metering {
             long untilS = Math.min(complete.untilS(), grid.nowS());
             boolean isOwn = server.map(own -> own.has(placement)).orElse(placement.clusterId == cluster.id);
             if (isOwn && untilS > placement.completeS) {
-                grid.changed(lease);
                 placement.completeS = untilS;
             }
         }

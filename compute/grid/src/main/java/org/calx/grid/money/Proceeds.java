@@ -121,7 +121,7 @@ record Proceeds(
         long addedMicros = Math.max(0, charge.micros() - micros);
         addedTaxMicros.merge(flow, addedMicros, Long::sum);
         if (addedMicros > 0 && flow.booking() == Flow.Booking.CHARGE) {
-            grid.changed(lease).countAddedTax(addedMicros);
+            lease.countAddedTax(addedMicros);
         }
         return charge.micros() - addedMicros;
     }

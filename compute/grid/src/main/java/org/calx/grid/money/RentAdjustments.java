@@ -30,7 +30,6 @@ record RentAdjustments(
             long endS = Math.min(toS, period.endS);
             long overlapS = endS - Math.max(fromS, period.startS);
             if (overlapS > 0) {
-                transactions.changed(contract);
                 period.deliveredUnitS =
                         Math.max(0, period.deliveredUnitS + Math.multiplyExact(unitS, overlapS) / (toS - fromS));
                 period.countedS = Math.max(period.countedS, endS);
@@ -53,7 +52,7 @@ record RentAdjustments(
                     || rent.isFinal(period)
                             && parts.open().allMatch(lease -> lease.settledS >= Math.min(lease.endS, period.endS))) {
                 period.priceMicros = rent.priceMicros(period);
-                pay(transactions.changed(contract), period, contract.grossMicros(rent.amountMicros(period)));
+                pay(contract, period, contract.grossMicros(rent.amountMicros(period)));
             }
         }
         return rent.pending().findAny().isPresent();

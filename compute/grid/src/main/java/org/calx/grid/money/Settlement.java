@@ -69,7 +69,7 @@ public final class Settlement {
             long completeS = Math.min(completeS(lease), limitS);
             boolean last = lease.isOver() && completeS == lease.endS;
             if (completeS - lease.settledS >= (last ? 1 : grid.settings.paymentIntervalS())) {
-                grid.changed(lease).payableS = completeS;
+                lease.payableS = completeS;
                 lease.payableAtS = nowS + grid.settings.disputeWindowS();
             }
         }
@@ -79,7 +79,7 @@ public final class Settlement {
             // time.
             long toS = Math.min(Math.min(lease.payableS, lease.movedAfterS(fromS)), bills.monthEndS(fromS));
             toS = Math.min(toS, grid.taxRules.nextChangeS(fromS));
-            grid.changed(lease).settledS = Math.min(toS, lease.upheldEdgeAfterS(fromS));
+            lease.settledS = Math.min(toS, lease.upheldEdgeAfterS(fromS));
             pay(lease, fromS, BillItem.Kind.USAGE, fromS);
             return nowS;
         }
@@ -115,7 +115,7 @@ public final class Settlement {
     /** The same with the start of the lowered time, whose tax is refunded first. */
     void correct(Lease lease, long loweredS) {
         if (lease.usedUnitS(lease.startS, lease.settledS) != lease.billedUnitS) {
-            pay(grid.changed(lease), lease.startS, BillItem.Kind.CORRECTION, loweredS);
+            pay(lease, lease.startS, BillItem.Kind.CORRECTION, loweredS);
         }
     }
 
@@ -337,7 +337,7 @@ public final class Settlement {
         if (lease.state != LeaseState.REJECTED) {
             grid.leaseStates.move(lease, LeaseState.SETTLED);
         }
-        money.releaseAll(grid.changed(lease));
+        money.releaseAll(lease);
         grid.account(lease.accountId).leases.remove(lease);
     }
 }

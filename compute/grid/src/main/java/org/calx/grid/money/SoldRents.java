@@ -27,11 +27,9 @@ record SoldRents(Grid grid, Bills bills) {
                 .map(sale -> List.of(sale.id(), sale.lease()))
                 .collect(Collectors.toSet());
         for (Account account : List.copyOf(grid.accounts.open())) {
-            if (account.soldRents
+            account.soldRents
                     .entrySet()
-                    .removeIf(each -> !sold.contains(List.of(each.getKey(), each.getValue().leaseId)))) {
-                grid.changed(account);
-            }
+                    .removeIf(each -> !sold.contains(List.of(each.getKey(), each.getValue().leaseId)));
         }
         return sales.stream().map(this::sync).toList();
     }
@@ -59,7 +57,7 @@ record SoldRents(Grid grid, Bills bills) {
             long dueMicros = grid.leases.find(rent.leaseId).isEmpty() ? rent.faceMicros : earnedMicros(rent);
             rent.leftMicros = Math.min(collectableMicros, Math.max(rent.leftMicros, dueMicros - rent.paidMicros));
             if (isNew || !before.equals(List.of(rent.leftMicros, rent.hasRecourse, rent.nodeIds.size()))) {
-                grid.changed(seller).soldRents.put(sale.id(), rent);
+                seller.soldRents.put(sale.id(), rent);
             }
         }
         Stream<Node> earners = sale.followsGpus()
@@ -130,7 +128,7 @@ record SoldRents(Grid grid, Bills bills) {
             if (restMicros > 0 && boundUnits > 0) {
                 long boundMicros = Math.multiplyExact(restMicros, boundUnits)
                         / own.stream().mapToLong(placement -> placement.units).sum();
-                restMicros -= take(seller, payee, rent, earnedMicros(rent), boundMicros, pay);
+                restMicros -= take(payee, rent, earnedMicros(rent), boundMicros, pay);
             }
         }
         return restMicros;
@@ -142,17 +140,15 @@ record SoldRents(Grid grid, Bills bills) {
         long restMicros = micros;
         for (SoldRent rent : seller.soldRents.values()) {
             if (rent.leaseId == leaseId) {
-                restMicros -= take(seller, sellerId, rent, rent.faceMicros, restMicros, pay);
+                restMicros -= take(sellerId, rent, rent.faceMicros, restMicros, pay);
             }
         }
         return restMicros;
     }
 
-    private long take(
-            Account seller, int payee, SoldRent rent, long dueMicros, long maxMicros, ObjLongConsumer<Integer> pay) {
+    private long take(int payee, SoldRent rent, long dueMicros, long maxMicros, ObjLongConsumer<Integer> pay) {
         long micros = Math.max(0, Math.min(maxMicros, dueMicros - rent.paidMicros - rent.leftMicros));
         if (micros > 0) {
-            grid.changed(seller);
             rent.paidMicros += micros;
             pay.accept(rent.investorId, micros);
         }

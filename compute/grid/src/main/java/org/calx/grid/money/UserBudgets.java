@@ -22,7 +22,7 @@ public record UserBudgets(Grid grid) {
     public void set(SetUserBudget request) {
         Long micros =
                 request.amount().map(amount -> Amounts.micros("amount", amount)).orElse(null);
-        grid.changed(grid.account(request.accountId())).userBudgetsMicros.compute(request.userId(), (_, _) -> micros);
+        grid.account(request.accountId()).userBudgetsMicros.compute(request.userId(), (_, _) -> micros);
     }
 
     /** The users who have a budget, or have spent this month. */

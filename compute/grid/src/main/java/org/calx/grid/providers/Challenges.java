@@ -118,7 +118,7 @@ public final class Challenges {
             throw ApiException.invalid("versions", "has a version that is too long");
         }
         if (!versions.equals(node.proofs.versions)) {
-            change(node, () -> node.proofs.versions = new TreeMap<>(versions));
+            change(() -> node.proofs.versions = new TreeMap<>(versions));
             applyRules(node);
         }
         settle(node.id);
@@ -223,7 +223,7 @@ public final class Challenges {
         if (node.unusableGpus() == 0 && !node.hasMaintenance(clock.nowS(), clock.nowS() + COMMIT_S)) {
             send(node, 0);
         } else if (node.proofs.lastChallenge != null) {
-            change(node, () -> {
+            change(() -> {
                 node.proofs.capacity = null;
                 node.proofs.lastChallenge = new ChallengeResult(0, 0, clock.realS());
             });
@@ -232,13 +232,13 @@ public final class Challenges {
 
     /** Ends a node's proof if it has expired, and applies the operator's rules, which may have changed. */
     public void applyRules(Node node) {
-        expiry.step(node).ifPresent(step -> change(node, step));
+        expiry.step(node).ifPresent(this::change);
         Map<String, String> missing = rules.missingPatches(node);
         if (!missing.equals(node.proofs.missingPatches)) {
-            change(node, () -> node.proofs.missingPatches = missing);
+            change(() -> node.proofs.missingPatches = missing);
         }
         if (node.proofs.hasLostGrade && !rules.penalises(node)) {
-            change(node, () -> node.proofs.hasLostGrade = false);
+            change(() -> node.proofs.hasLostGrade = false);
         }
     }
 
@@ -317,10 +317,10 @@ public final class Challenges {
         Verdict verdict = challenge.verdict == null ? Verdict.NOT_PROVED : challenge.verdict.join();
         Node node = nodes.get(nodeId);
         if (node != null && challenge.leaseId != 0) {
-            change(node, () -> Optional.ofNullable(tenancies.leases().get(challenge.leaseId))
+            change(() -> Optional.ofNullable(tenancies.leases().get(challenge.leaseId))
                     .ifPresent(lease -> addEvidence(lease, node.spec.name(), verdict)));
         } else if (node != null) {
-            change(node, () -> judge(node, challenge, verdict));
+            change(() -> judge(node, challenge, verdict));
         }
     }
 
@@ -362,9 +362,8 @@ public final class Challenges {
         }
     }
 
-    private void change(Node node, Runnable change) {
+    private void change(Runnable change) {
         transactions.transact(() -> {
-            transactions.changed(node);
             change.run();
             return null;
         });

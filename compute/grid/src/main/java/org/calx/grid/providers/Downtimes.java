@@ -180,7 +180,7 @@ public record Downtimes(
                     throw GridErrors.WRONG_STATE.because(
                             "lease " + lease.id + " has ended since the announcement, so the time stays closed");
                 });
-        transactions.changed(cluster).calendar.maintenance.remove(window);
+        cluster.calendar.maintenance.remove(window);
         leases.stream().filter(Lease::isLive).forEach(lease -> {
             leaseStates.note(lease, "the maintenance " + describe(window) + " is called off");
             notify(cluster, window, lease, "cancelled");
@@ -204,7 +204,7 @@ public record Downtimes(
     }
 
     private long nextNumber(Cluster cluster) {
-        transactions.changed(cluster).calendar.lastMaintenanceId =
+        cluster.calendar.lastMaintenanceId =
                 transactions.sql().numberAfter(cluster.calendar.lastMaintenanceId);
         return cluster.calendar.lastMaintenanceId;
     }

@@ -36,13 +36,10 @@ import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.MarketPolicy;
 import org.calx.grid.state.parts.OfferEnds;
 import org.calx.grid.state.parts.Supply;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.method.ApiException;
 
 /** Sets and shows whether machines are listed, and until when. */
-public record Listings(
-        Transactions transactions,
-        GridClock clock,
+public record Listings(GridClock clock,
         MarketPolicy policy,
         Customers customers,
         Supply supply,
@@ -63,8 +60,7 @@ public record Listings(
                 .isPresent()) {
             throw ApiException.invalid("terms.end_s", "must be a future time in seconds; unlist to stop at once");
         }
-        transactions
-                .changed(cluster)
+        cluster
                 .calendar
                 .endsS
                 .keySet()
@@ -72,8 +68,6 @@ public record Listings(
         cluster.calendar.endsS.remove(node);
         (terms.listed() ? terms.endS() : Optional.of(UNLISTED_S))
                 .ifPresent(endS -> cluster.calendar.endsS.put(node, endS));
-        // Waiting bids look again when a node changes.
-        cluster.nodes.values().stream().findFirst().ifPresent(transactions::changed);
     }
 
     /**
@@ -96,7 +90,7 @@ public record Listings(
             if (node == null) {
                 rejected.add(new Enrolment.Rejection(report.node(), "it is not registered"));
             } else if (!report.equals(node.reportedGpus)) {
-                transactions.changed(node).reportedGpus = report;
+                node.reportedGpus = report;
             }
         }
         return new Enrolment.Outcome(reports.size() - rejected.size(), rejected);

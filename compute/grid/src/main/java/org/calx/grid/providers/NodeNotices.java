@@ -111,7 +111,7 @@ public final class NodeNotices {
     }
 
     private void send(Node node, Condition condition, long nowS) {
-        transactions.changed(node).notifiedStop = condition == Condition.NODE_EARNING ? null : condition.name();
+        node.notifiedStop = condition == Condition.NODE_EARNING ? null : condition.name();
         notifier.add(
                 node.accountId,
                 "cluster " + node.clusterId + " " + condition + " " + nowS,

@@ -56,13 +56,6 @@ record GridAudit(DealHolds holds, List<Table<?>> tables, CardCredit cardCredit) 
         tableOf(document).ifPresent(table -> table.overwrite(document.number()));
     }
 
-    @Override
-    public List<String> repairedFaults() {
-        return tables.stream()
-                .flatMap(table -> table.lastUnmarkedChange().stream())
-                .toList();
-    }
-
     /** The parts of a payment would show a buyer the commission, the investors' shares and a reseller's margin. */
     @Override
     public boolean showsPurposes() {

@@ -4,7 +4,6 @@ import java.util.List;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Auction;
 import org.calx.grid.state.Conversion;
-import org.calx.grid.state.Document;
 import org.calx.grid.state.FirmContract;
 import org.calx.grid.state.Instance;
 import org.calx.grid.state.Lease;
@@ -12,13 +11,10 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.Tender;
 import org.calx.grid.state.parts.DamagesTest;
 import org.calx.grid.state.parts.ForwardDeals;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.Outage;
 
 /** Postpones the stored deadlines of the compute market by an outage. Periods that run from a fact ask {@code GridClock.outages} instead. */
-public record OutageDeadlines(
-        Transactions transactions,
-        Table<Account> accounts,
+public record OutageDeadlines(Table<Account> accounts,
         Table<Lease> leases,
         ForwardDeals forwardDeals,
         Table<Auction> auctions,
@@ -33,11 +29,10 @@ public record OutageDeadlines(
     }
 
     private void ofLease(Lease lease) {
-        lease.postpone(dueS -> later(lease, dueS));
+        lease.postpone(this::later);
     }
 
     private void ofContract(FirmContract contract) {
-        transactions.changed(contract);
         contract.paymentDueS = outage.postpone(contract.paymentDueS);
         contract.cureDueS = outage.postpone(contract.cureDueS);
         for (FirmContract.Party party : List.of(contract.buyer, contract.provider)) {
@@ -54,39 +49,34 @@ public record OutageDeadlines(
     /** Bidding must still end before the hours begin. */
     private void ofSales() {
         for (Tender tender : forwardDeals.tenders().open()) {
-            tender.expiresS = laterUpTo(tender, tender.expiresS, tender.terms.startS());
+            tender.expiresS = laterUpTo(tender.expiresS, tender.terms.startS());
         }
         for (Auction auction : auctions.open()) {
-            auction.closesS = laterUpTo(
-                    auction, auction.closesS, leases.find(auction.leaseId).orElseThrow().startS);
+            auction.closesS = laterUpTo(auction.closesS, leases.find(auction.leaseId).orElseThrow().startS);
         }
         for (Conversion conversion : forwardDeals.conversions().open()) {
             // Its deposit pays only for the hours up to the old deadline.
-            conversion.dueByS = laterUpTo(conversion, conversion.dueByS, conversion.startS);
+            conversion.dueByS = laterUpTo(conversion.dueByS, conversion.startS);
         }
     }
 
     private void ofStorage() {
         for (Account account : accounts.open()) {
-            account.volumesDueS = later(account, account.volumesDueS);
+            account.volumesDueS = later(account.volumesDueS);
             account.volumeHistories
                     .values()
-                    .forEach(volume -> volume.uploadUntilS = later(account, volume.uploadUntilS));
+                    .forEach(volume -> volume.uploadUntilS = later(volume.uploadUntilS));
         }
         for (Instance instance : instances.open()) {
-            instance.storage.copyDueS = later(instance, instance.storage.copyDueS);
+            instance.storage.copyDueS = later(instance.storage.copyDueS);
         }
     }
 
-    private long later(Document document, long dueS) {
-        return laterUpTo(document, dueS, Long.MAX_VALUE);
+    private long later(long dueS) {
+        return laterUpTo(dueS, Long.MAX_VALUE);
     }
 
-    private long laterUpTo(Document document, long dueS, long limitS) {
-        long laterS = Math.min(outage.postpone(dueS), Math.max(dueS, limitS));
-        if (laterS != dueS) {
-            transactions.changed(document);
-        }
-        return laterS;
+    private long laterUpTo(long dueS, long limitS) {
+        return Math.min(outage.postpone(dueS), Math.max(dueS, limitS));
     }
 }

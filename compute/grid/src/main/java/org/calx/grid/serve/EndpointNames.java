@@ -67,7 +67,7 @@ record EndpointNames(Transactions transactions, ServiceRuntime runtime, Customer
         Account account = customers.account(accountId);
         if (key(account).isEmpty()) {
             String text = secrets.seal(JobSecrets.purpose(account), Map.of(KEY, Secrets.randomHex(RANDOM_BYTES)));
-            transactions.changed(account).sealedEndpointKey = text;
+            account.sealedEndpointKey = text;
             account.endpointSalt =
                     account.endpointSalt == null ? Secrets.randomHex(RANDOM_BYTES) : account.endpointSalt;
         }
@@ -95,6 +95,6 @@ record EndpointNames(Transactions transactions, ServiceRuntime runtime, Customer
 
     /** Ends a token whatever the limit, because someone must lose access. */
     void revoke(int accountId, String endpoint) {
-        transactions.changed(customers.account(accountId)).tokenRotations.merge(endpoint, 1, Integer::sum);
+        customers.account(accountId).tokenRotations.merge(endpoint, 1, Integer::sum);
     }
 }

@@ -99,14 +99,14 @@ final class Replicas {
             Deployment service = workloads.deployments().get(id);
             List.copyOf(service.replicas).forEach(replica -> watch(service, replica));
             if (budgets.isDue(service)) {
-                change(service, () -> budgets.update(service));
+                change(() -> budgets.update(service));
             }
             scale(service);
             drain(service);
             if (isMissing(service) && halt(service).isEmpty() && clock.realS() >= service.retryS) {
                 tryStart(service);
             } else if (!service.isHalted && halt(service).isPresent()) {
-                change(service, () -> notifyHalt(service));
+                change(() -> notifyHalt(service));
             }
         }
         healthByJob.keySet().removeIf(jobId -> workloads.jobs().get(jobId) == null);
@@ -114,9 +114,8 @@ final class Replicas {
         scalers.keySet().removeIf(id -> workloads.deployments().get(id) == null);
     }
 
-    private void change(Deployment service, Runnable work) {
+    private void change(Runnable work) {
         transactions.transact(() -> {
-            transactions.changed(service);
             work.run();
             return null;
         });
@@ -135,19 +134,19 @@ final class Replicas {
     private void watch(Deployment service, Replica replica) {
         Job job = workloads.jobs().get(replica.jobId);
         if (job == null) {
-            change(service, () -> onEnded(service, replica));
+            change(() -> onEnded(service, replica));
             return;
         }
         if (job.leaseId != replica.leaseId) {
-            change(service, () -> replica.leaseId = job.leaseId);
+            change(() -> replica.leaseId = job.leaseId);
         }
         Lease lease = leases.get(job.leaseId);
         if (lease != null && lease.preemptedS > 0) {
-            change(service, () -> retire(service, replica, "it was preempted"));
+            change(() -> retire(service, replica, "it was preempted"));
             return;
         }
         if (lease != null && !job.hasRun && clock.nowS() >= clock.outages().endS(lease.startS, MAX_START_S)) {
-            change(service, () -> fail(service, replica, "its provider has not started it within an hour"));
+            change(() -> fail(service, replica, "its provider has not started it within an hour"));
             return;
         }
         long nowS = clock.realS();
@@ -156,13 +155,13 @@ final class Replicas {
             long stoppedS = stoppedSByJob.computeIfAbsent(job.id, _ -> nowS);
             if (Accidents.isBroken(lease, clock.nowS())
                     || nowS - stoppedS >= (job.interruptedS > 0 ? replica.check.failureS() : MAX_START_S)) {
-                change(service, () -> fail(service, replica, "it was interrupted, and has not started again"));
+                change(() -> fail(service, replica, "it was interrupted, and has not started again"));
             }
             return;
         }
         stoppedSByJob.remove(job.id);
         if (lease != null && isReady(replica) && replica.isLeaving != Renewals.isLeaving(lease, clock.nowS())) {
-            change(service, () -> replica.isLeaving = !replica.isLeaving);
+            change(() -> replica.isLeaving = !replica.isLeaving);
         }
         checkHealth(service, replica, job);
     }
@@ -181,13 +180,13 @@ final class Replicas {
                         .probe(ReplicaHealth.probe(replica.check, variables), target, replica.check.port());
             });
             if (health.isReady() && replica.version > service.servedVersion) {
-                change(service, () -> service.servedVersion = replica.version);
+                change(() -> service.servedVersion = replica.version);
             }
             if (isProven && replica.version == service.version && service.failures > 0 && !hasFailed(service)) {
-                change(service, () -> service.failures = 0);
+                change(() -> service.failures = 0);
             }
             health.failure(replica.check, nowS)
-                    .ifPresent(reason -> change(service, () -> fail(service, replica, reason)));
+                    .ifPresent(reason -> change(() -> fail(service, replica, reason)));
         });
     }
 
@@ -243,7 +242,7 @@ final class Replicas {
             tasks.jobs().cancel(job);
             job.message = "ended by its service: " + reason;
         }
-        transactions.changed(service).replicas.remove(replica);
+        service.replicas.remove(replica);
         if (job.leaseId != 0) {
             service.unsettled.add(job.leaseId);
         }
@@ -261,7 +260,7 @@ final class Replicas {
                         endpoints.requests(service.accountId, service.endpoint()),
                         clock.realS());
         if (wanted != service.wanted) {
-            change(service, () -> service.wanted = wanted);
+            change(() -> service.wanted = wanted);
         }
     }
 
@@ -270,11 +269,11 @@ final class Replicas {
         long nowS = clock.realS();
         for (Replica replica : List.copyOf(service.replicas)) {
             if (surplus.contains(replica)) {
-                change(service, () -> replica.drainingS = nowS);
+                change(() -> replica.drainingS = nowS);
             } else if (replica.drainingS != 0
                     && (endpoints.relay().openRequests(replica.jobId) == 0
                             || nowS - replica.drainingS >= MAX_DRAIN_S)) {
-                change(service, () -> retire(service, replica, "it is no longer needed"));
+                change(() -> retire(service, replica, "it is no longer needed"));
             }
         }
     }
@@ -302,13 +301,13 @@ final class Replicas {
 
     private void tryStart(Deployment service) {
         try {
-            change(service, () -> {
+            change(() -> {
                 parties.actor().set(service.accountId, service.userId);
                 startMissing(service);
             });
         } catch (ApiException e) {
             Deployment stored = workloads.deployments().get(service.id);
-            change(stored, () -> {
+            change(() -> {
                 stored.message = "no replica can start: " + e.reason();
                 stored.failures +=
                         GridErrors.LIMIT_REACHED.equals(e.error()) || GridErrors.OVER_BUDGET.equals(e.error()) ? 0 : 1;

@@ -10,10 +10,9 @@ import org.calx.grid.state.Deployment;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 
 /** Keeps all leases of a service within its one budget, by giving each the money for one renewal at a time. */
-record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> leases, Renewals renewals) {
+record ServiceBudgets(GridClock clock, Table<Lease> leases, Renewals renewals) {
     /** Longer than the time before its end at which a lease renews. */
     private static final long LEAD_S = Renewals.STEP_S * 3 / 4;
 
@@ -77,21 +76,20 @@ record ServiceBudgets(Transactions transactions, GridClock clock, Table<Lease> l
     void update(Deployment service) {
         for (long id : List.copyOf(service.unsettled)) {
             if (leases.get(id) == null) {
-                transactions.changed(service).settledMicros += leases.find(id).orElseThrow().billedMicros;
+                service.settledMicros += leases.find(id).orElseThrow().billedMicros;
                 service.unsettled.remove(Long.valueOf(id));
             }
         }
         for (Lease lease : leases(service).toList()) {
             if (lease.isLive() && lease.renewal == null) {
-                transactions
-                        .changed(lease)
+                lease
                         .renewAsReplica(valueMicros(lease), renewals.priceMicros(lease), service.maxPriceMicros);
             }
             if (isShort(service, lease)) {
                 long stepMicros = Amounts.valueMicros(
                         lease.withHeldTaxMicros(lease.renewal.priceMicros), lease.units, Renewals.STEP_S);
                 long grantedMicros = Math.min(stepMicros, lease.budgetLeftMicros() + freeMicros(service));
-                transactions.changed(lease).renewal.budgetMicros = valueMicros(lease) + grantedMicros;
+                lease.renewal.budgetMicros = valueMicros(lease) + grantedMicros;
             }
         }
     }

@@ -61,7 +61,7 @@ public final class Services {
         this.tasks = tasks;
         this.endpoints = endpoints;
         this.renewals = renewals;
-        budgets = new ServiceBudgets(grid, grid.clock, grid.leases, renewals);
+        budgets = new ServiceBudgets(grid.clock, grid.leases, renewals);
         replicas =
                 new Replicas(grid, grid.clock, grid.parties, grid.leases, grid.allWorkloads, tasks, endpoints, budgets);
         endpoints.alsoPublish(() -> grid.deployments.open().stream()
@@ -209,7 +209,7 @@ public final class Services {
             }
         }
         grid.ownership.noteMaker(service);
-        grid.changed(service).version++;
+        service.version++;
         service.file = given.file();
         service.spec = read(given);
         service.env = given.env().orElse(Map.of());
@@ -255,7 +255,7 @@ public final class Services {
     public ServiceView setBudget(int accountId, ServiceBudget request) {
         Deployment service = grid.ownership.requireControl(owned(accountId, request.name()));
         userBudgets.requireOwn(service);
-        grid.changed(service).budgetMicros = Amounts.micros("budget", request.budget());
+        service.budgetMicros = Amounts.micros("budget", request.budget());
         return view(service);
     }
 
@@ -263,7 +263,7 @@ public final class Services {
     public ServiceView delete(int accountId, String name) {
         Deployment service = grid.ownership.requireControl(owned(accountId, name));
         List.copyOf(service.replicas).forEach(replica -> replicas.retire(service, replica, "the service was deleted"));
-        grid.changed(service).forget();
+        service.forget();
         return view(service);
     }
 

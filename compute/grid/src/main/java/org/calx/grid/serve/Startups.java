@@ -59,7 +59,7 @@ public final class Startups {
                 ? last.result.resultNow().health()
                 : null;
         if (health == Probe.Health.HEALTHY) {
-            transactions.transact(() -> transactions.changed(job).readyAttempt = job.attempt);
+            transactions.transact(() -> job.readyAttempt = job.attempt);
             return last;
         }
         if (last != null

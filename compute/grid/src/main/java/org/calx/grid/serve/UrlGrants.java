@@ -129,7 +129,7 @@ public record UrlGrants(
     }
 
     private void store(Document root, List<UrlGrant> grants) {
-        switch (transactions.changed(root)) {
+        switch (root) {
             case Job job -> job.urlGrants = grants;
             case Instance instance -> instance.urlGrants = grants;
             case Deployment service -> service.urlGrants = grants;

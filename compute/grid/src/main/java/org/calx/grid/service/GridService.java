@@ -73,7 +73,6 @@ import org.calx.grid.state.Grid;
 import org.calx.grid.state.JobSecrets;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Node;
-import org.calx.grid.state.Table;
 import org.calx.service.Erasure;
 import org.calx.service.Outage;
 import org.calx.service.Problem;
@@ -288,9 +287,7 @@ public final class GridService
         Outage inLeaseTime =
                 grid.followsVenueClock() ? outage : grid.runtime.gaps().inRealTime(outage);
         grid.transact(transaction, () -> {
-            new OutageDeadlines(
-                            grid,
-                            grid.accounts,
+            new OutageDeadlines(grid.accounts,
                             grid.leases,
                             grid.forwardDeals,
                             grid.auctions,
@@ -358,7 +355,6 @@ public final class GridService
     public void close() {
         endpoints.relay().close();
         cardDesk.close();
-        grid.tables.forEach(Table::saveUnmarked);
     }
 
     @Override

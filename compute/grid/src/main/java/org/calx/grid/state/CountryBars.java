@@ -11,7 +11,6 @@ import org.calx.app.UserError;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.CustomerCountries;
 import org.calx.service.Problem;
 import org.calx.service.facts.registers.CountryRegister;
@@ -22,7 +21,6 @@ import org.calx.service.store.StoreException;
 public final class CountryBars {
     private static final System.Logger LOG = System.getLogger(CountryBars.class.getName());
 
-    private final Transactions transactions;
     private final GridClock clock;
     private final Customers customers;
     private final Table<Cluster> clusters;
@@ -33,13 +31,10 @@ public final class CountryBars {
     private long knownS;
     private Optional<CountryRegister> register = Optional.empty();
 
-    CountryBars(
-            Transactions transactions,
-            GridClock clock,
+    CountryBars(GridClock clock,
             Customers customers,
             Table<Cluster> clusters,
             CustomerCountries countries) {
-        this.transactions = transactions;
         this.clock = clock;
         this.customers = customers;
         this.clusters = clusters;
@@ -89,7 +84,7 @@ public final class CountryBars {
             throw GridErrors.WRONG_STATE.because(
                     "this venue has no supervision service, which knows customers' countries");
         }
-        transactions.changed(customers.account(providerId)).barredCountries = barred;
+        customers.account(providerId).barredCountries = barred;
         return of(providerId);
     }
 

@@ -2,9 +2,8 @@ package org.calx.grid.state;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect;
 import org.calx.annotation.Internal;
-import org.calx.service.store.changes.FieldSnapshot;
 
-/** An entity that is stored as JSON of its public fields. Call {@link Grid#changed} before changing one. */
+/** An entity that is stored as JSON of its public fields. The transaction that changes one stores it. */
 @JsonAutoDetect(getterVisibility = JsonAutoDetect.Visibility.NONE, isGetterVisibility = JsonAutoDetect.Visibility.NONE)
 public abstract class Document {
     /** The stamp of the leases and jobs of earlier releases. */
@@ -33,16 +32,6 @@ public abstract class Document {
 
     /** Random, since a restored store can give its number out again. */
     public int stamp = LEGACY_STAMP;
-
-    /** The checksum of its row, as it was read or written. */
-    transient long rowChecksum;
-
-    /** Its fields when its row was read or written; null until it is first stored. */
-    transient FieldSnapshot snapshot;
-
-    boolean matchesSnapshot() {
-        return snapshot != null && snapshot.isUnchanged();
-    }
 
     /** Whether it is still needed in memory. */
     public boolean isOpen() {

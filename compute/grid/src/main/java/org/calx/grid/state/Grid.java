@@ -44,6 +44,7 @@ import org.calx.service.Vat;
 import org.calx.service.history.Outages;
 import org.calx.service.internal.tax.TaxRules;
 import org.calx.service.store.Transaction;
+import org.calx.service.store.changes.UnitOfWork;
 
 /** The service's whole state, and the transactions that change it. A class that needs few of its parts takes those instead. */
 public final class Grid implements Transactions {
@@ -156,7 +157,8 @@ public final class Grid implements Transactions {
             instances);
 
     private final List<Runnable> loaders = new ArrayList<>();
-    final UnitOfWork unitOfWork;
+    final UnitOfWork<Document> documents = UnitOfWork.ofResidents(document -> document.id);
+    final GridTransaction transaction;
     private boolean mayHaveFreed;
 
     /** @param clock real time, from which the venue's time follows */
@@ -171,16 +173,16 @@ public final class Grid implements Transactions {
         actor = new Actor(this, runtime);
         this.clock = new GridClock(clock, runtime, this::isInTransaction);
         ownership = new Ownership(this, this.clock, runtime, actor, leases, jobs, instances, deployments);
-        unitOfWork = new UnitOfWork(runtime, tables, actor, ownership, this::load);
+        transaction = new GridTransaction(runtime, documents, tables, actor, ownership, this::load, this::onChange);
         cardCredit = new CardCredit(this);
         customers = new Customers(runtime, accounts);
-        bars = new CountryBars(this, this.clock, customers, clusters, countries);
-        bookings = new Bookings(this, this.clock, customers, nodes, resales);
+        bars = new CountryBars(this.clock, customers, clusters, countries);
+        bookings = new Bookings(this.clock, customers, nodes, resales);
         notifier = new Notifier(runtime, this);
         curves = new Curves(runtime, settings, this.clock);
         contractValues = new ContractValues(curves, leases, contracts);
-        leaseStates = new LeaseStates(this, this.clock);
-        workloads = new WorkloadStates(this, this.clock, notifier, leases);
+        leaseStates = new LeaseStates(this.clock);
+        workloads = new WorkloadStates(this.clock, notifier, leases);
         relations = new Relations(this, runtime, accounts);
         owners = new Owners(this, runtime, jobs);
         unclaimed = new Unclaimed(this, this.clock, workloads, providers, jobs);
@@ -230,35 +232,49 @@ public final class Grid implements Transactions {
     /** Runs work in the runtime's open transaction, or in a new one if that is null, and stores the changed documents. */
     public <T> T transact(Transaction open, Supplier<T> work) {
         nowS();
-        return unitOfWork.run(open, work);
+        return transaction.run(open, work);
     }
 
     @Override
     public <T> T read(Supplier<T> work) {
-        return isInTransaction() ? work.get() : transact(work);
+        if (isInTransaction()) {
+            return work.get();
+        }
+        return transact(() -> {
+            actor.beginQuery();
+            return work.get();
+        });
     }
 
     private boolean isInTransaction() {
-        return unitOfWork.isOpen();
+        return transaction.isOpen();
     }
 
     @Override
     public Transaction sql() {
-        return unitOfWork.sql();
+        return transaction.sql();
     }
 
-    /** Marks a document for storing. A lease is also looked at again within a second. */
-    @Override
+    /**
+     * Has the commit write a document, changed or not.
+     *
+     * @deprecated a transaction stores what it has changed without being asked
+     */
+    @Deprecated
     public <T extends Document> T changed(T document) {
-        unitOfWork.mark(document);
-        mayHaveFreed |= document instanceof Lease || document instanceof Node;
+        tables.forEach(table -> table.store(document));
+        return document;
+    }
+
+    /** A changed lease is looked at again within a second. */
+    private void onChange(Document document) {
+        mayHaveFreed |= document instanceof Lease || document instanceof Node || document instanceof Cluster;
         if (document instanceof Lease lease) {
             lease.wake();
             if (!lease.offers.isEmpty()) {
                 changedOffers.add(lease);
             }
         }
-        return document;
     }
 
     /** Reads everything that is open. Nodes get a full silence timeout from now, as nobody was listening. */
@@ -267,6 +283,7 @@ public final class Grid implements Transactions {
             if (sql().number("SELECT COUNT(*) FROM real_time") > 0) {
                 useRealTime();
             }
+            documents.clear();
             tables.forEach(Table::load);
             owners.load();
 
@@ -289,7 +306,7 @@ public final class Grid implements Transactions {
 
     /** Adds work that ends each transaction, before its documents are stored. Internal: not a supported API. */
     public void beforeCommit(Runnable finisher) {
-        unitOfWork.beforeCommit(finisher);
+        transaction.beforeCommit(finisher);
     }
 
     @Override
@@ -297,7 +314,7 @@ public final class Grid implements Transactions {
         loaders.add(loader);
     }
 
-    /** Whether a lease or a node has changed since the last call, which may have freed machines. */
+    /** Whether a lease, a node or a cluster has changed since the last call, which may have freed machines. */
     public boolean takeFreed() {
         boolean was = mayHaveFreed;
         mayHaveFreed = false;

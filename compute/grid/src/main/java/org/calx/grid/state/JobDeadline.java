@@ -84,7 +84,7 @@ public final class JobDeadline {
         return Math.max(checkpointS, job.startedS + startS());
     }
 
-    /** Counts a job's work up to now as saved, if it runs and has a deadline. The caller marks the job for storing. */
+    /** Counts a job's work up to now as saved, if it runs and has a deadline. */
     public static void onCheckpoint(Job job, long nowS) {
         JobDeadline deadline = job.deadline;
         if (deadline != null && job.state == JobState.RUNNING) {

@@ -29,7 +29,7 @@ import org.calx.service.internal.tax.TaxRate;
  * Machines that an account has rented, and the money for them. The account is the buyer.
  *
  * <p>Its state and its money each have one writer, {@code LeaseStates} and {@code Held}. Everything else changes through its own
- * methods, whose caller marks it for storing and books new placements.
+ * methods, whose caller books new placements.
  */
 public final class Lease extends Document {
     /** How often a buyer may swap nodes, beyond once for each unit. */

@@ -68,6 +68,7 @@ public final class LeaseUse {
     /** Gives a numbered job its lease. A lease that was rented for a job is named after it. */
     public static void assign(Lease lease, Job job) {
         job.leaseId = lease.id;
+        lease.wake();
         if (lease.origin == Lease.Origin.JOB && lease.use.jobId == 0) {
             lease.use.jobId = job.id;
         }

@@ -12,6 +12,7 @@ import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
+import java.util.ArrayList;
 
 /** Whose each job, lease, instance and service is within its account, and what that person's colleagues may do with it. */
 public final class Ownership {
@@ -158,28 +159,37 @@ public final class Ownership {
         actor.caller()
                 .filter(caller -> caller.accountId() == document.accountId)
                 .ifPresent(caller -> {
-                    transactions.changed(document).orphanedS = 0;
+                    document.orphanedS = 0;
                     made.put(document, caller);
                 });
     }
 
-    /** Records the makers of the transaction's new things, and forgets those of things that are over. */
-    void beforeCommit(Collection<Document> changed) {
+    /**
+     * Records the makers of the transaction's new things, and forgets the makers and secrets of things that are over.
+     *
+     * @return the documents that this has changed
+     */
+    List<Document> beforeCommit(Collection<Document> changed) {
+        List<Document> cleared = new ArrayList<>();
         made.forEach((document, caller) -> kind(document)
                 .filter(_ -> root(document) == document)
                 .ifPresent(kind -> runtime.makers().record(transactions.sql(), caller, kind, document.id)));
-        for (Document document : List.copyOf(changed)) {
+        for (Document document : changed) {
             if (isOver(document)) {
                 UrlGrant.of(document)
                         .forEach(grant -> runtime.makers().forget(transactions.sql(), UrlGrant.KIND, grant.digest()));
                 kind(document).ifPresent(kind -> runtime.makers().forget(transactions.sql(), kind, document.id));
             }
             if (document instanceof Lease lease && !lease.isOpen()) {
-                lease.jobsWithSecrets.forEach(
-                        id -> jobs.find(id).ifPresent(job -> transactions.changed(job).sealedSecrets = null));
+                lease.jobsWithSecrets.forEach(id -> jobs.find(id).ifPresent(job -> {
+                    job.sealedSecrets = null;
+                    cleared.add(job);
+                }));
                 lease.jobsWithSecrets.clear();
+                cleared.add(lease);
             }
         }
+        return cleared;
     }
 
     void afterTransaction() {

@@ -1,34 +1,32 @@
 package org.calx.grid.state;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
-import java.util.zip.CRC32C;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.GridErrors;
 import org.calx.grid.api.Renting.Paging;
 import org.calx.grid.state.parts.Owners;
 import org.calx.service.Requests;
-import org.calx.service.method.ApiJson;
 import org.calx.service.store.EntityTable;
-import org.calx.service.store.changes.FieldSnapshot;
-import tools.jackson.databind.JsonNode;
 
 /** The stored documents of one kind. */
 public final class Table<T extends Document> {
-    private static final System.Logger LOG = System.getLogger("org.calx.grid");
-
     private final Grid grid;
     private final String name;
     private final Class<T> type;
     private final Map<Long, T> open = new LinkedHashMap<>();
+
+    /** What the open transaction has added, and the closed documents that it has read. */
+    private final Set<T> arrivals = new LinkedHashSet<>();
+
     private final EntityTable<T> stored;
     private long lastId;
-    private String lastUnmarkedChange;
 
     Table(Grid grid, String name, Class<T> type) {
         this.grid = grid;
@@ -43,13 +41,14 @@ public final class Table<T extends Document> {
     void load() {
         open.clear();
         for (EntityTable.Row row : stored.rows(grid.sql(), "is_open = ? ORDER BY id", true)) {
-            open.put(row.id(), parse(row));
+            open.put(row.id(), grid.documents.load(stored, row));
         }
         lastId = stored.nextId(grid.sql()) - 1;
     }
 
     /** The open documents, oldest first. Documents that close leave it when the transaction ends. */
     public Collection<T> open() {
+        arrivals.stream().filter(Document::isOpen).forEach(this::keep);
         return open.values();
     }
 
@@ -65,7 +64,7 @@ public final class Table<T extends Document> {
             document.id = lastId;
         }
         document.stamp = Owners.newStamp();
-        grid.changed(document);
+        store(document);
         if (document.requestId != null) {
             document.userId = grid.actor.userOf(document.accountId);
             document.ownerId = document.userId;
@@ -75,21 +74,28 @@ public final class Table<T extends Document> {
         return document;
     }
 
-    /** An open document, or null. Needs no transaction. */
+    /** Puts an edited copy of a document in its place, and returns the copy. */
+    @Internal
+    public T replace(T copy) {
+        store(copy);
+        return copy;
+    }
+
+    /** An open document, or one that the transaction has changed; otherwise null. Needs no transaction. */
     public T get(long id) {
         T document = open.get(id);
         if (document != null) {
-            grid.unitOfWork.watch(this, document);
+            return grid.transaction.obtain(document);
         }
-        return document;
+        T closed = grid.documents.find(type, id);
+        return closed != null && grid.documents.isChanged(closed) ? closed : null;
     }
 
-    /** A document, open or not. A closed one is read anew by each call. */
+    /** A document, open or not. A closed one is read anew by each transaction, and only that one stores its changes. */
     public Optional<T> find(long id) {
-        if (open.containsKey(id)) {
-            return Optional.of(get(id));
-        }
-        return select("id = ?", id).stream().findFirst();
+        return Optional.ofNullable(grid.documents.find(type, id))
+                .map(grid.transaction::obtain)
+                .or(() -> select("id = ?", id).stream().findFirst());
     }
 
     /** A document that is known to exist, open or not. */
@@ -156,124 +162,65 @@ public final class Table<T extends Document> {
         return name;
     }
 
-    /**
-     * Has an open document stored if it has changed unmarked, and returns whether its row is still as this process has left it. Call it before
-     * the transaction changes anything. Internal: not a supported API.
-     */
+    /** Returns whether an open document's row is still as this process has left it. Internal: not a supported API. */
     public boolean audit(long id) {
         T document = open.get(id);
-        if (document == null) {
-            return true;
-        }
-        if (!grid.unitOfWork.isMarked(document) && isUnsaved(document)) {
-            markLate(document);
-        }
-        return stored.rows(grid.sql(), "id = ? AND is_open", id).stream()
-                .anyMatch(row -> checksum(row.body()) == document.rowChecksum);
+        return document == null
+                || stored.rows(grid.sql(), "id = ? AND is_open", id).stream()
+                        .anyMatch(row -> grid.documents.isIntact(document, row));
     }
 
     /** Has an open document stored again as it is in memory. Internal: not a supported API. */
     public void overwrite(long id) {
-        Optional.ofNullable(open.get(id)).ifPresent(grid::changed);
+        Optional.ofNullable(open.get(id)).ifPresent(this::store);
     }
 
-    /** Stores all open documents that have changed unmarked, in a transaction of its own. Internal: not a supported API. */
-    public void saveUnmarked() {
-        List<T> unsaved = open.values().stream().filter(this::isUnsaved).toList();
-        if (!unsaved.isEmpty()) {
-            grid.transact(() -> {
-                unsaved.forEach(this::markLate);
-                return null;
-            });
-        }
-    }
-
-    /** Describes the last change that was stored although nothing had marked it. Internal: not a supported API. */
-    public Optional<String> lastUnmarkedChange() {
-        return Optional.ofNullable(lastUnmarkedChange);
-    }
-
-    /** Returns whether a document has changed since it was read or written. Of a closed one's copies, a marked one counts alone. */
-    boolean isUnsaved(Document document) {
-        T own = type.cast(document);
-        if (own.matchesSnapshot() || open.getOrDefault(own.id, own) != own) {
-            return false;
-        }
-        if (checksum(stored.body(own)) != own.rowChecksum) {
-            return true;
-        }
-        // Values were only replaced by equal ones.
-        own.snapshot = new FieldSnapshot(own);
-        return false;
-    }
-
-    /** Returns whether this very object is one of its open documents. */
-    boolean holds(Document document) {
-        return open.get(document.id) == document;
-    }
-
-    /** Marks a document whose change nothing has marked, and logs the fields. */
-    void markLate(Document document) {
-        JsonNode before = ApiJson.MAPPER.valueToTree(findStored(document.id).orElse(null));
-        JsonNode after = ApiJson.MAPPER.valueToTree(document);
-        List<String> fields = Stream.concat(before.propertyNames().stream(), after.propertyNames().stream())
-                .distinct()
-                .filter(field -> !before.path(field).equals(after.path(field)))
-                .toList();
-        // The row of an earlier release can differ in its form alone.
-        if (!fields.isEmpty()) {
-            lastUnmarkedChange = name + " " + document.id + " was changed without being marked, in " + fields;
-            LOG.log(System.Logger.Level.WARNING, lastUnmarkedChange + "; it is stored now");
-        }
-        grid.changed(document);
-    }
-
-    /** Two different polynomials give 64 bits at almost no cost. */
-    private static long checksum(String json) {
-        byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-        CRC32 high = new CRC32();
-        CRC32C low = new CRC32C();
-        high.update(bytes);
-        low.update(bytes);
-        return high.getValue() << Integer.SIZE | low.getValue();
+    /** Writes a document now if it has changed, so that the commit reacts only to later changes. */
+    @Internal
+    public void flush(T document) {
+        grid.transaction.flush(document);
     }
 
     private List<T> select(String condition, Object... arguments) {
-        List<T> found = stored.rows(grid.sql(), condition, arguments).stream()
-                .map(row -> open.containsKey(row.id()) ? open.get(row.id()) : parse(row))
+        return stored.rows(grid.sql(), condition, arguments).stream()
+                .map(this::resolve)
                 .toList();
-        found.forEach(document -> grid.unitOfWork.watch(this, document));
-        return found;
     }
 
-    private T parse(EntityTable.Row row) {
-        T document = stored.parse(row);
-        noteStored(document, row.body());
-        return document;
+    private T resolve(EntityTable.Row row) {
+        T document = grid.documents.find(type, row.id());
+        if (document == null) {
+            document = grid.documents.load(stored, row);
+            arrivals.add(document);
+        }
+        return grid.transaction.obtain(document);
     }
 
-    private static void noteStored(Document document, String body) {
-        document.rowChecksum = checksum(body);
-        document.snapshot = new FieldSnapshot(document);
+    /** Has the commit write a document if it is of this kind, changed or not. */
+    void store(Document document) {
+        if (type.isInstance(document)) {
+            grid.sql();
+            grid.documents.add(stored, type.cast(document));
+            arrivals.add(type.cast(grid.transaction.obtain(document)));
+            keep(document);
+        }
     }
 
-    /** Keeps a document of this kind in memory until it is written, so that the transaction reads its own changes. */
+    /** Lists a document of this kind with the open ones, at least until the transaction ends. */
     void keep(Document document) {
         if (type.isInstance(document)) {
             open.put(document.id, type.cast(document));
         }
     }
 
-    /** Writes the document if it is of this kind. */
-    void save(Document document) {
-        if (!type.isInstance(document)) {
-            return;
-        }
-        String body = stored.body(type.cast(document));
-        stored.save(grid.sql(), type.cast(document), body);
-        noteStored(document, body);
-        if (!document.isOpen()) {
-            open.remove(document.id);
-        }
+    /** Drops from memory the closed documents that a transaction has read or written. */
+    void evictClosed(Set<Document> written) {
+        Stream.concat(arrivals.stream(), written.stream().filter(type::isInstance))
+                .filter(document -> !document.isOpen() || !open.containsKey(document.id))
+                .forEach(document -> {
+                    open.remove(document.id);
+                    grid.documents.remove(document);
+                });
+        arrivals.clear();
     }
 }

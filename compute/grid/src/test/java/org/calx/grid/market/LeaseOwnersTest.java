@@ -30,9 +30,9 @@ class LeaseOwnersTest extends MarketTestBase {
         assertThat(market.grid.service.holdings(ALICE).leases().getFirst().held())
                 .isEqualByComparingTo("28.00");
 
-        runAndRestart(grid -> new LeaseStates(grid, grid.clock).move(grid.leases.get(id), LeaseState.ENDED));
+        runAndRestart(grid -> new LeaseStates(grid.clock).move(grid.leases.get(id), LeaseState.ENDED));
         assertThatThrownBy(() -> runAndRestart(
-                        grid -> new LeaseStates(grid, grid.clock).move(grid.leases.get(id), LeaseState.RUNNING)))
+                        grid -> new LeaseStates(grid.clock).move(grid.leases.get(id), LeaseState.RUNNING)))
                 .hasMessage("lease 1 cannot go from ENDED to RUNNING");
         assertThat(market.lease(ALICE, id).state()).isEqualTo(LeaseState.ENDED);
     }

@@ -75,25 +75,25 @@ class LeaseAuditTest {
     }
 
     @Test
-    void anUnmarkedChangeIsStoredByItsCommitTheAuditOrTheShutdown() {
+    void aChangeIsStoredByItsTransactionAlsoInAQueryOrOfAClosedDocument() {
         grid().transact(() -> lease().greenWh = 1);
         market.restart();
         assertThat(lease().greenWh).isEqualTo(1);
 
-        lease().greenWh = 2;
-        assertThat(market.grid.audit()).singleElement().asString().contains("lease " + leaseId, "green_wh");
+        grid().read(() -> lease().greenWh = 2);
         market.restart();
         assertThat(lease().greenWh).isEqualTo(2);
 
-        lease().greenWh = 3;
-        ((GridService) market.grid.service).close();
+        market.settle();
+        grid().transact(() -> grid().leases.require(leaseId).greenWh += 3);
         market.restart();
-        assertThat(lease().greenWh).isEqualTo(3);
+        assertThat(grid().leases.get(leaseId)).isNull();
+        assertThat(grid().transact(() -> grid().leases.require(leaseId).greenWh)).isEqualTo(5);
     }
 
     @Test
-    void aCrashLosesNoUnmarkedChangeOfADocumentThatWasNotLookedUp() {
-        market.cluster(SELLER, 50, "2.00", 0);
+    void aCrashLosesNoChangeOfADocumentThatWasNotLookedUp() {
+        market.cluster(SELLER, 400, "2.00", 0);
         List<Consumer<Lease>> changes = List.of(
                 lease -> lease.greenWh = 7,
                 lease -> lease.isShared = !lease.isShared,
@@ -109,7 +109,7 @@ class LeaseAuditTest {
             Lease lease = lease();
             grid().transact(() -> {
                 change.accept(lease);
-                return grid().changed(grid().account(BOB));
+                return null;
             });
             String expected = ApiJson.MAPPER.writeValueAsString(lease);
 
@@ -120,7 +120,7 @@ class LeaseAuditTest {
     }
 
     @Test
-    void anUnmarkedChangeOfAFailedTransactionIsUndone() {
+    void aChangeOfAFailedTransactionIsUndone() {
         assertThatThrownBy(() -> grid().transact(() -> {
                     lease().greenWh = 1;
                     throw new IllegalStateException();
@@ -147,7 +147,7 @@ class LeaseAuditTest {
 
     @Test
     void aNegativeBalanceStopsOnlyItsOwnLease() {
-        grid().transact(() -> grid().changed(lease()).coverMicros = -1);
+        grid().transact(() -> lease().coverMicros = -1);
         assertThat(market.grid.audit()).hasSize(1);
         market.rent(BOB, Market.h100(8, 1, Tier.STANDARD));
 

@@ -115,7 +115,7 @@ class NetPricesTest extends ContractTestBase {
     void aDealOfAnEarlierReleaseKeepsItsWholePrice() {
         register(ALICE, "US", null);
         long id = market.rent(ALICE, Market.h100(8, 2, Tier.STANDARD)).leaseId();
-        ((GridService) market.grid.service).transact(grid -> grid.changed(grid.leases.get(id)).taxBps = null);
+        ((GridService) market.grid.service).transact(grid -> grid.leases.get(id).taxBps = null);
         market.restart();
         market.settle();
         assertThat(gain(ALICE)).isEqualByComparingTo("-40");
@@ -153,10 +153,10 @@ class NetPricesTest extends ContractTestBase {
         fix("2.00");
         sign(2, ContractPricing.FIXED, "2.38");
         ((GridService) market.grid.service).transact(grid -> {
-            FirmContract stored = grid.changed(grid.contracts.get(contractId));
+            FirmContract stored = grid.contracts.get(contractId);
             stored.taxBps = null;
             stored.basisMicros = 380_000L;
-            grid.leases.open().forEach(lease -> grid.changed(lease).includeTax(null));
+            grid.leases.open().forEach(lease -> lease.includeTax(null));
             return null;
         });
         long tenderId = testDamagesOf(SELLER, "3.00");

@@ -4,10 +4,9 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -29,6 +28,7 @@ import org.calx.service.recovery.Recovery;
 import org.calx.service.store.EntityTable;
 import org.calx.service.store.Transaction;
 import org.calx.view.VenueMirror;
+import org.calx.service.store.changes.UnitOfWork;
 
 /** One transaction's view of the store. It reads each document once, and {@link #save} writes those that have changed. */
 public final class Books {
@@ -90,19 +90,11 @@ public final class Books {
     /** What the consortium's ledger has said. */
     public final Verdicts verdicts;
 
-    private final Map<Key, Loaded> loaded = new LinkedHashMap<>();
+    private final UnitOfWork<Document> loaded = UnitOfWork.ofTransaction(document -> document.id);
     private final Set<Class<?>> changed = new HashSet<>();
 
     private Set<String> frozen;
     private boolean isCustomers;
-
-    private record Key(Class<?> type, long id) {}
-
-    private record Loaded(Document document, String json) {
-        Loaded {
-            document.pots().forEach((place, pot) -> pot.assignTo(place));
-        }
-    }
 
     /** @param nowS venue time */
     public Books(ServiceRuntime runtime, Settings settings, Transaction sql, long nowS) {
@@ -134,10 +126,9 @@ public final class Books {
         if (document.id == 0) {
             document.id = table.nextId(sql);
         }
-        table.save(sql, document);
-        changed.add(document.getClass());
-        loaded.put(new Key(document.getClass(), document.id), new Loaded(document, table.body(document)));
-        return document;
+        loaded.add(table, document);
+        write(document);
+        return withPots(document);
     }
 
     /** Stores a document that a customer asks for. @throws ApiException if the account has 100 open ones of its kind */
@@ -152,10 +143,8 @@ public final class Books {
 
     /** A document, open or not. */
     public <T extends Document> Optional<T> find(Class<T> type, long id) {
-        Loaded known = loaded.get(new Key(type, id));
-        return known != null
-                ? Optional.of(type.cast(known.document))
-                : select(type, "id = ?", id).stream().findFirst();
+        return Optional.ofNullable(loaded.find(type, id))
+                .or(() -> select(type, "id = ?", id).stream().findFirst());
     }
 
     /** @throws ApiException if there is none */
@@ -251,10 +240,14 @@ public final class Books {
     private <T extends Document> List<T> select(Class<T> type, String condition, Object... arguments) {
         EntityTable<Document> table = DOCUMENTS.ofKind(type);
         return table.rows(sql, condition, arguments).stream()
-                .map(row ->
-                        loaded.computeIfAbsent(new Key(type, row.id()), _ -> new Loaded(table.parse(row), row.body())))
-                .map(each -> type.cast(each.document))
+                .map(row -> Objects.requireNonNullElseGet(
+                        loaded.find(type, row.id()), () -> withPots(type.cast(loaded.load(table, row)))))
                 .toList();
+    }
+
+    private static <T extends Document> T withPots(T document) {
+        document.pots().forEach((place, pot) -> pot.assignTo(place));
+        return document;
     }
 
     /** Posts an entry to a deal's journal, and returns the micros that have left pockets. Internal: not a supported API. */
@@ -294,13 +287,15 @@ public final class Books {
 
     /** Writes the documents that have changed. Call it once, at the end. */
     public void save() {
-        loaded.values().forEach(was -> {
-            if (!DOCUMENTS.body(was.document).equals(was.json)) {
-                requireUnfrozen(dealOf(was.document));
-                DOCUMENTS.ofKind(was.document.getClass()).save(sql, was.document);
-                changed.add(was.document.getClass());
-            }
-        });
+        for (Document document : loaded.changed()) {
+            requireUnfrozen(dealOf(document));
+            write(document);
+        }
+    }
+
+    private void write(Document document) {
+        loaded.save(sql, document);
+        changed.add(document.getClass());
     }
 
     /** Whether a document of this kind has been written. Call it after {@link #save}. */

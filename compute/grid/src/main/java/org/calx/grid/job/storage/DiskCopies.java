@@ -20,15 +20,12 @@ import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Parties;
 import org.calx.grid.state.parts.Supply;
 import org.calx.grid.state.parts.Tenancies;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.grid.state.parts.Workloads;
 import org.calx.service.account.Notice;
 import org.calx.service.method.ApiException;
 
 /** Decides when an instance's disk is saved, and keeps its one copy at the venue. Methods that change something need a transaction. */
-public record DiskCopies(
-        Transactions transactions,
-        GridClock clock,
+public record DiskCopies(GridClock clock,
         Parties parties,
         Supply supply,
         Tenancies tenancies,
@@ -164,7 +161,7 @@ public record DiskCopies(
                         "disk_not_saved",
                         tenancies.leases().find(instance.diskLeaseId).orElseThrow().endS);
             }
-            transactions.changed(instance).storage.problem =
+            instance.storage.problem =
                     "its disk is not saved: " + Texts.line(call.problem().get());
 
             // Half an upload must not block the account's other files. Otherwise the next try resumes it.
@@ -184,8 +181,8 @@ public record DiskCopies(
         if (call.imageDigest().filter(digest -> !digest.matches(Saving.DIGEST)).isPresent()) {
             throw ApiException.invalid("image_digest", "must be sha256: and 64 hex digits");
         }
-        new DiskRent(transactions, clock, supply.nodes(), tenancies, workloads.instances()).onSaved(instance);
-        DiskState state = transactions.changed(instance).storage;
+        new DiskRent(clock, supply.nodes(), tenancies, workloads.instances()).onSaved(instance);
+        DiskState state = instance.storage;
         state.copy = new DiskState.Copy(
                 archive,
                 bytes,
@@ -201,7 +198,7 @@ public record DiskCopies(
 
     /** Takes a copy that may lack something, as after lost commits. The disk is saved again before it is given up. */
     public void recover(Instance instance, String archive, long bytes) {
-        DiskState.Copy known = transactions.changed(instance).storage.copy;
+        DiskState.Copy known = instance.storage.copy;
         instance.storage.copy = known == null
                 ? new DiskState.Copy(archive, bytes, clock.nowS(), 0, instance.image, null)
                 : new DiskState.Copy(archive, bytes, known.savedS(), 0, known.image(), known.imageDigest());
@@ -224,7 +221,7 @@ public record DiskCopies(
             throw GridErrors.WRONG_STATE.because(
                     instance.name + " has no disk yet, or its provider's agent is offline or too old to save one");
         }
-        DiskState state = transactions.changed(instance).storage;
+        DiskState state = instance.storage;
         state.isSaveRequested = !isDone;
         state.isReleaseRequested = isReleased && instance.isPlaced();
         state.isCopyWanted |= !isReleased;
@@ -233,7 +230,7 @@ public record DiskCopies(
 
     /** Ends what was waiting for a stopped disk. */
     public void onStart(Instance instance) {
-        DiskState state = transactions.changed(instance).storage;
+        DiskState state = instance.storage;
         state.isReleaseRequested = false;
         state.isMoving = false;
         state.movePriceMicros = 0;
@@ -262,7 +259,7 @@ public record DiskCopies(
 
     /** Deletes the copy, and calls off a save that its owner has asked for. */
     public void delete(Instance instance) {
-        DiskState state = transactions.changed(instance).storage;
+        DiskState state = instance.storage;
         state.copy = null;
         state.copyDueS = 0;
         state.isCopyWanted = false;
@@ -290,7 +287,7 @@ public record DiskCopies(
     }
 
     private void announceLeaving(Instance instance) {
-        transactions.changed(instance).storage.isLeavingAnnounced = isLeaving(instance);
+        instance.storage.isLeavingAnnounced = isLeaving(instance);
         if (instance.storage.isLeavingAnnounced) {
             notify(
                     instance,
@@ -308,7 +305,7 @@ public record DiskCopies(
                 && canSave(instance);
         if (isSpare != (state.copyDueS != 0)) {
             return Optional.of(
-                    () -> transactions.changed(instance).storage.copyDueS = isSpare ? clock.nowS() + REMINDER_S : 0);
+                    () -> instance.storage.copyDueS = isSpare ? clock.nowS() + REMINDER_S : 0);
         }
         return isSpare && clock.nowS() >= state.copyDueS ? Optional.of(() -> delete(instance)) : Optional.empty();
     }
@@ -318,13 +315,13 @@ public record DiskCopies(
         if (!parties.customers().isActive(instance.accountId)) {
             // A restricted account cannot start it, and gets a new reminder afterwards.
             return state.isReminded
-                    ? Optional.of(() -> transactions.changed(instance).storage.isReminded = false)
+                    ? Optional.of(() -> instance.storage.isReminded = false)
                     : Optional.empty();
         }
         if (!state.isReminded && clock.nowS() >= state.copyDueS - REMINDER_S) {
             return Optional.of(() -> {
                 // Counted from now, since the service may have been down.
-                transactions.changed(instance).storage.copyDueS = clock.nowS() + REMINDER_S;
+                instance.storage.copyDueS = clock.nowS() + REMINDER_S;
                 state.isReminded = true;
                 notify(instance, "copy_expiring", state.copyDueS);
             });

@@ -11,12 +11,9 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.LeaseStates;
-import org.calx.grid.state.parts.Transactions;
 
 /** Keeps an instance's disk longer, for free, if its buyer cannot reach it on its last day. It may be the only copy. */
-public record DiskGrace(
-        Transactions transactions,
-        GridClock clock,
+public record DiskGrace(GridClock clock,
         Customers customers,
         Table<Node> nodes,
         LeaseStates leaseStates,
@@ -68,8 +65,8 @@ public record DiskGrace(
         if (isProtecting(instance) || isEligible(instance) && (wasAway || instance.storage.isWarnedLate)) {
             instance.storage.isWarnedLate = false;
             long endS = nowS + EXTENSION_S;
-            transactions.changed(instance).freeDiskS += endS - Math.max(nowS, disk.endS);
-            transactions.changed(disk).extendForFree(endS);
+            instance.freeDiskS += endS - Math.max(nowS, disk.endS);
+            disk.extendForFree(endS);
             leaseStates.note(
                     disk, "kept for free until " + Instant.ofEpochSecond(endS) + ", since it was out of reach");
         }

@@ -8,14 +8,12 @@ public final class DiskParts {
 
     /** Returns the part that saves and restores disks. */
     public static DiskCopies copies(Grid grid) {
-        return new DiskCopies(
-                grid, grid.clock, grid.parties, grid.supply, grid.tenancies, grid.allWorkloads, () -> grid.diskFiles);
+        return new DiskCopies(grid.clock, grid.parties, grid.supply, grid.tenancies, grid.allWorkloads, () -> grid.diskFiles);
     }
 
     /** Returns the part that keeps a disk while its owner cannot fetch it. */
     public static DiskGrace grace(Grid grid) {
-        return new DiskGrace(
-                grid, grid.clock, grid.customers, grid.nodes, grid.leaseStates, grid.instances, copies(grid));
+        return new DiskGrace(grid.clock, grid.customers, grid.nodes, grid.leaseStates, grid.instances, copies(grid));
     }
 
     /** Returns the part that keeps the working folders of jobs. */
@@ -33,6 +31,6 @@ public final class DiskParts {
 
     /** Returns the part that decides which of a disk's hours are paid. */
     public static DiskRent rent(Grid grid) {
-        return new DiskRent(grid, grid.clock, grid.nodes, grid.tenancies, grid.instances);
+        return new DiskRent(grid.clock, grid.nodes, grid.tenancies, grid.instances);
     }
 }

@@ -8,14 +8,12 @@ import org.calx.grid.state.Placement;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Tenancies;
-import org.calx.grid.state.parts.Transactions;
 
 /**
  * Keeps a disk's rent held, and open to a dispute, until a start has shown the disk. The rest is paid when the disk is given up, since a
  * buyer who never comes back would otherwise store for free, unless the provider has failed to show it.
  */
-public record DiskRent(
-        Transactions transactions, GridClock clock, Table<Node> nodes, Tenancies tenancies, Table<Instance> instances) {
+public record DiskRent(GridClock clock, Table<Node> nodes, Tenancies tenancies, Table<Instance> instances) {
     /** The time up to which a lease may be paid; {@link Long#MAX_VALUE} unless it is that of a disk that is kept. */
     public long payableUntilS(Lease lease) {
         Instance instance = lease.origin == Lease.Origin.DISK ? instances.get(lease.instanceId) : null;
@@ -26,14 +24,14 @@ public record DiskRent(
 
     /** Records that a job has run on the disk. It needs an open transaction. */
     public void show(Instance instance) {
-        transactions.changed(instance).shownS = clock.nowS();
+        instance.shownS = clock.nowS();
         instance.hasRun = true;
         instance.hasFailedStart = false;
     }
 
     /** Records that its buyer has got the disk's files by a save. Otherwise a start that is made to fail would make their storage free. */
     public void onSaved(Instance instance) {
-        transactions.changed(instance).deliveredS = clock.nowS();
+        instance.deliveredS = clock.nowS();
     }
 
     /**
@@ -48,7 +46,7 @@ public record DiskRent(
         }
         Node node = nodes.get(instance.nodeId);
         long fromS = Math.max(disk.startS, Math.max(instance.shownS, instance.deliveredS));
-        Placement placement = transactions.changed(disk).placements.getFirst();
+        Placement placement = disk.placements.getFirst();
         if (instance.isDiskMissing
                 || instance.hasFailedStart
                 || hasExpired && (node == null || !DiskGrace.canStart(node))) {

@@ -51,7 +51,7 @@ public record FileVisits(Transactions transactions, GridClock clock, Table<Insta
 
     /** Adds to an account's time of today. It needs an open transaction. */
     public void count(int accountId, long seconds) {
-        if (transactions.changed(node).visitDay != clock.nowS() / DAY_S) {
+        if (node.visitDay != clock.nowS() / DAY_S) {
             node.visitDay = clock.nowS() / DAY_S;
             node.visitsS.clear();
         }

@@ -67,7 +67,7 @@ public record SavedFolders(
         }
         transactions.transact(() -> {
             for (Lease lease : ending) {
-                transactions.changed(lease).use.warnedEndS = lease.endS;
+                lease.use.warnedEndS = lease.endS;
                 notify(lease, "folder_expiring", lease.endS);
             }
             expiring.forEach(account -> delete(account, folder -> isDue(account, folder)));
@@ -121,7 +121,7 @@ public record SavedFolders(
             delete(account, folder::equals);
         }
         if (folder.isDeleted) {
-            transactions.changed(account).savedFolders.remove(folder);
+            account.savedFolders.remove(folder);
         }
         if (call.isLost() || !folder.needsProvider()) {
             return unwanted;
@@ -175,7 +175,7 @@ public record SavedFolders(
                         >= MAX_PER_LEASE) {
             return false;
         }
-        transactions.changed(account).savedFolders.add(folder);
+        account.savedFolders.add(folder);
         notify(lease, "folder_saved", folder.savedS + KEPT_S);
         return true;
     }
@@ -185,7 +185,6 @@ public record SavedFolders(
                 .get()
                 .wholeBytes(account.accountId, folder.space(), part.archive())
                 .orElseThrow(() -> ApiException.invalid("part", "is not a complete upload"));
-        transactions.changed(account);
         folder.archive = part.archive();
         folder.bytes = bytes;
         folder.hasMore = part.hasMore();
@@ -228,7 +227,6 @@ public record SavedFolders(
         if (folder.archive != null) {
             diskFiles.get().retain(account.accountId, folder.space(), null);
         }
-        transactions.changed(account);
         folder.archive = null;
         folder.bytes = 0;
         folder.hasMore = true;
@@ -288,7 +286,7 @@ public record SavedFolders(
     }
 
     private void delete(Account account, Predicate<KeptFolder> isDeleted) {
-        for (KeptFolder folder : transactions.changed(account).savedFolders.stream()
+        for (KeptFolder folder : account.savedFolders.stream()
                 .filter(isDeleted)
                 .toList()) {
             if (!folder.needsProvider()) {

@@ -13,11 +13,9 @@ import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.LeaseStates;
-import org.calx.grid.state.parts.Transactions;
 
 /** A start that has failed through its host is not billed, and its buyer's next starts prefer other providers. */
-public record FailedStarts(
-        Transactions transactions, GridClock clock, Customers customers, Table<Lease> leases, LeaseStates leaseStates) {
+public record FailedStarts(GridClock clock, Customers customers, Table<Lease> leases, LeaseStates leaseStates) {
     private static final long AVOID_S = Duration.ofHours(1).toSeconds();
 
     /** Whether its agent has taken the blame before anything of the buyer's has run, so that no buyer gains by causing it. */
@@ -39,12 +37,12 @@ public record FailedStarts(
         if (lease != null && job.failureCause == FailureCause.HOST) {
             lease.placements.stream()
                     .filter(placement -> placement.node != null && placement.toS >= lease.endS)
-                    .forEach(placement -> transactions.changed(placement.node).failedStartS = clock.nowS());
+                    .forEach(placement -> placement.node.failedStartS = clock.nowS());
         }
         if (lease == null || !isHostFault(job) && !awaitsFirstStart(job)) {
             return;
         }
-        Map<Long, Long> failedS = transactions.changed(customers.account(job.accountId)).failedStartsS;
+        Map<Long, Long> failedS = customers.account(job.accountId).failedStartsS;
         failedS.values().removeIf(timeS -> clock.nowS() - timeS >= AVOID_S);
         failedS.put(lease.clusterId, clock.nowS());
         boolean isUnused = job.isOpen() ? lease.jobs.size() == 1 : lease.isOver() && job.attempt == 1;

@@ -52,7 +52,7 @@ public record InstanceFit(Instance instance) {
                 : choice(node).orElse(instance.imageChoices.getLast()).image();
     }
 
-    /** Fixes its image for a start on a node. The caller marks it for storing. */
+    /** Fixes its image for a start on a node. */
     public void settleOn(Node node) {
         instance.image = image(node);
         instance.imageChoices = List.of();

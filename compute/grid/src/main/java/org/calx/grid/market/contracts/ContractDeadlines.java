@@ -5,12 +5,10 @@ import org.calx.grid.state.FirmContract;
 import org.calx.grid.state.FirmContract.Party;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 
 /** Stops a party's deadlines while the venue has restricted or frozen its account. */
-public record ContractDeadlines(
-        Transactions transactions, GridClock clock, ServiceRuntime runtime, Customers customers) {
+public record ContractDeadlines(GridClock clock, ServiceRuntime runtime, Customers customers) {
     /** Moves them by the time since the last call. Call it before any of them is enforced. */
     public void postpone(FirmContract contract) {
         for (ContractSide side : ContractSide.values()) {
@@ -18,7 +16,6 @@ public record ContractDeadlines(
             boolean isBuyer = side == ContractSide.BUYER;
             if (party.pausedS != 0) {
                 long elapsedS = clock.nowS() - party.pausedS;
-                transactions.changed(contract);
                 party.callDueS = later(party.callDueS, elapsedS);
                 contract.paymentDueS = later(contract.paymentDueS, isBuyer ? elapsedS : 0);
                 contract.cureDueS = later(contract.cureDueS, isBuyer ? 0 : elapsedS);
@@ -26,7 +23,6 @@ public record ContractDeadlines(
             }
             boolean hasDeadline = party.callDueS != 0 || (isBuyer ? contract.paymentDueS : contract.cureDueS) != 0;
             if (hasDeadline && isExcused(party.accountId)) {
-                transactions.changed(contract);
                 party.pausedS = clock.nowS();
             }
         }

@@ -12,13 +12,10 @@ import org.calx.grid.state.parts.ForwardDeals;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.MarketPolicy;
 import org.calx.grid.state.parts.ModelCurve;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 
 /** What firm contracts change about ordinary leases. */
-public record ContractRules(
-        Transactions transactions,
-        GridClock clock,
+public record ContractRules(GridClock clock,
         ServiceRuntime runtime,
         MarketPolicy policy,
         Table<Account> accounts,
@@ -53,7 +50,7 @@ public record ContractRules(
                 long meanMicros = curve.meanMicros(fromS, toS);
                 var before = first.agreedCurveMicros.floorEntry(fromS);
                 if (before == null || before.getValue() != meanMicros) {
-                    transactions.changed(first).agreedCurveMicros.put(fromS, meanMicros);
+                    first.agreedCurveMicros.put(fromS, meanMicros);
                 }
             }
         }

@@ -7,13 +7,11 @@ import org.calx.grid.methods.api.ContractApi.RateAccount;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.Customers;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.model.Rating;
 import org.calx.service.ServiceRuntime;
 
 /** The share of the rent that an account deposits under a firm contract. */
-public record Deposits(
-        Transactions transactions, ServiceRuntime runtime, Customers customers, Table<Account> accounts) {
+public record Deposits(ServiceRuntime runtime, Customers customers, Table<Account> accounts) {
     private static final Map<Rating, Integer> PERCENT = Map.of(Rating.A, 10, Rating.B, 15, Rating.C, 20, Rating.D, 30);
 
     /** The share, by the account's rating. */
@@ -41,7 +39,7 @@ public record Deposits(
         if (runtime.venue().accounts().find(request.accountId()).isEmpty()) {
             throw GridErrors.NOT_FOUND.because("there is no account " + request.accountId());
         }
-        transactions.changed(customers.account(request.accountId())).rating = request.rating();
+        customers.account(request.accountId()).rating = request.rating();
         return new AccountRating(request.accountId(), request.rating(), percent(request.accountId()));
     }
 }

@@ -9,15 +9,12 @@ import org.calx.grid.state.Settings;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.model.RejectReason;
 import org.calx.service.ServiceRuntime;
 import org.calx.view.AccountView;
 
 /** Keeps basis quotes that cannot trade from hiding those that can. */
-public record DeadQuotes(
-        Transactions transactions,
-        GridClock clock,
+public record DeadQuotes(GridClock clock,
         ServiceRuntime runtime,
         Settings settings,
         Customers customers,
@@ -50,7 +47,7 @@ public record DeadQuotes(
         if (!OF_ACCOUNT.contains(reason)) {
             return;
         }
-        BasisQuote quote = transactions.changed(quotes.find(conversion.quoteId).orElseThrow());
+        BasisQuote quote = quotes.find(conversion.quoteId).orElseThrow();
         if (onlyReducesRisk(conversion)) {
             quote.isWithdrawn = true;
         } else {

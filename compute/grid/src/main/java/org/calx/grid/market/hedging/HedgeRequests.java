@@ -147,7 +147,7 @@ public final class HedgeRequests {
     /** Ends a request unless it has ended, within a transaction. */
     public HedgeRequest end(HedgeRequest request, HedgeRequestState state) {
         if (request.isOpen()) {
-            transactions.changed(request).months = request.months.stream()
+            request.months = request.months.stream()
                     .map(month -> new HedgeRequest.Month(
                             month.symbol(),
                             month.lots(),
@@ -199,7 +199,7 @@ public final class HedgeRequests {
         boolean isNews = offeredLots > request.knownOfferedLots && clock.realS() >= request.quietUntilRealS;
         if (isNews || offeredLots < request.knownOfferedLots) {
             transactions.transact(() -> {
-                transactions.changed(request).knownOfferedLots = offeredLots;
+                request.knownOfferedLots = offeredLots;
                 if (isNews) {
                     request.quietUntilRealS = clock.realS() + ANSWER_NOTICE_INTERVAL_S;
                     send(request.accountId, request, "answered");
@@ -220,7 +220,7 @@ public final class HedgeRequests {
             return;
         }
         transactions.transact(() -> {
-            requests.forEach(request -> transactions.changed(request).isAnnounced = true);
+            requests.forEach(request -> request.isAnnounced = true);
             providers.forEach(provider -> send(provider, requests.getFirst(), "new"));
             return null;
         });

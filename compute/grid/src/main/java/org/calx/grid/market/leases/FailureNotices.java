@@ -3,11 +3,10 @@ package org.calx.grid.market.leases;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.Notifier;
-import org.calx.grid.state.parts.Transactions;
 import org.calx.service.account.Notice;
 
 /** Notifies the holder of paid hours as soon as their machines fail without a spare, whether or not anything runs on them. */
-public record FailureNotices(Transactions transactions, GridClock clock, Notifier notifier) {
+public record FailureNotices(GridClock clock, Notifier notifier) {
     /** A shorter fault is usually a previous tenant that is still being stopped. */
     private static final long MIN_FAULT_S = 120;
 
@@ -17,7 +16,7 @@ public record FailureNotices(Transactions transactions, GridClock clock, Notifie
         boolean hasFailed = lease.fault != null && nowS - lease.faultS >= MIN_FAULT_S
                 || lease.current(nowS).stream().anyMatch(placement -> placement.node.isDown());
         if (lease.origin != Lease.Origin.JOB && hasFailed != lease.isFailureNotified) {
-            transactions.changed(lease).markFailureNotified(hasFailed);
+            lease.markFailureNotified(hasFailed);
             if (hasFailed) {
                 Notice notice =
                         Notice.of(Notice.Topic.RENTAL_ENDING).about(lease.id).inState("machines_failed");

@@ -9,13 +9,12 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Order;
 import org.calx.grid.state.Table;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 
 /**
  * Providers' offers whose windows have begun. They set no nodes aside: each is a price for so many of its cluster's free GPUs, so it
  * serves any size and any seconds, and takes no capacity from a rental that it does not serve.
  */
-public record RunningOffers(Transactions transactions, GridClock clock, Table<Cluster> clusters) {
+public record RunningOffers(GridClock clock, Table<Cluster> clusters) {
     /** The cluster's cheapest offer below a price that covers all of a demand. */
     public Optional<Order> best(Cluster cluster, Want want, long belowMicros) {
         return cluster.runningOffers.stream()
@@ -48,18 +47,16 @@ public record RunningOffers(Transactions transactions, GridClock clock, Table<Cl
     }
 
     public void use(Order offer, Lease lease, long fromS, long toS) {
-        transactions.changed(offer).uses.removeIf(use -> use.toS() <= clock.nowS());
+        offer.uses.removeIf(use -> use.toS() <= clock.nowS());
         offer.uses.add(new Order.Use(lease.id, lease.units, fromS, toS));
-        transactions.changed(lease).takeOfferPrice();
+        lease.takeOfferPrice();
     }
 
     /** Puts the hours that a lease has lost at its end on offer again. */
     public void giveBack(Lease lease) {
         List<Order> offers = lease.hasOfferPrice ? clusters.require(lease.clusterId).runningOffers : List.of();
         for (Order offer : offers) {
-            if (offer.uses.removeIf(use -> use.leaseId() == lease.id && use.toS() > lease.endS)) {
-                transactions.changed(offer);
-            }
+            offer.uses.removeIf(use -> use.leaseId() == lease.id && use.toS() > lease.endS);
         }
     }
 }

@@ -56,7 +56,7 @@ public final class GridJournal {
                 grid.policy,
                 new ProviderTax(grid, grid.clock, grid.runtime, grid.policy, grid.customers));
         statements = new Statements(grid, grid.clock, grid.policy, sales, grid.leases, budgets);
-        leases = new LeaseMoney(grid, grid.clock, grid.customers, this);
+        leases = new LeaseMoney(grid.clock, grid.customers, this);
         outageHours = new OutageHours(grid, this);
         grid.beforeCommit(this::finish);
     }
@@ -196,13 +196,6 @@ public final class GridJournal {
         flush();
     }
 
-    /** A draft is stored when its table adds it. */
-    void markChanged(Document document) {
-        if (document.id != 0) {
-            grid.changed(document);
-        }
-    }
-
     /** An entry for a draft waits for the draft's number, and later entries wait behind it, so that the journal keeps their order. */
     private void flush() {
         if (waitingIn != grid.sql()) {
@@ -229,7 +222,7 @@ public final class GridJournal {
     private void collect(DealId deal, Leg debt, PaymentPurpose purpose) {
         Account debtor = grid.account(debt.from().accountId());
         if (debtor.closeOut != null && grid.cardCredit.funding(purpose).isEmpty()) {
-            grid.changed(debtor).closeOut.addDebt(debt.to().accountId(), debt.micros());
+            debtor.closeOut.addDebt(debt.to().accountId(), debt.micros());
         } else {
             Subject subject = new Subject(CLAIM, GridDeals.reference(deal), 0);
             journal()

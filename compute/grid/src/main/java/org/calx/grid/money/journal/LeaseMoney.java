@@ -6,13 +6,12 @@ import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.parts.Customers;
 import org.calx.grid.state.parts.GridClock;
-import org.calx.grid.state.parts.Transactions;
 
 /** Requests the cash of leases, and divides it when hours are split or resold. */
-public record LeaseMoney(Transactions transactions, GridClock clock, Customers customers, GridJournal journal) {
+public record LeaseMoney(GridClock clock, Customers customers, GridJournal journal) {
     /** Asks the exchange to hold more of the buyer's cash. */
     public void requestHold(Enum<?> kind, Lease lease, long micros) {
-        transactions.changed(lease).pendingMicros = micros;
+        lease.pendingMicros = micros;
         journal.requestHold(kind, Purpose.RENT, Held.rent(lease), micros);
     }
 
@@ -23,7 +22,7 @@ public record LeaseMoney(Transactions transactions, GridClock clock, Customers c
      * @param micros what the exchange has held; 0 after a rejection
      */
     public void finishHold(Lease lease, int accountId, long micros) {
-        transactions.changed(lease).pendingMicros = 0;
+        lease.pendingMicros = 0;
         journal.begin(GridEntryType.RENT_HOLD, lease)
                 .during(Held.rent(lease).period())
                 .hold(Purpose.RENT, accountId, Held.rent(lease), micros)
@@ -38,7 +37,7 @@ public record LeaseMoney(Transactions transactions, GridClock clock, Customers c
     /** Commits the seller's bond to a guaranteed lease, or frees it if the amount is negative. Other tiers have no bond. */
     public void commitBond(Lease lease, long micros) {
         if (lease.tier == Tier.GUARANTEED) {
-            Held.commitBond(transactions.changed(customers.account(lease.seller)), transactions.changed(lease), micros);
+            Held.commitBond(customers.account(lease.seller), lease, micros);
         }
     }
 
@@ -65,18 +64,18 @@ public record LeaseMoney(Transactions transactions, GridClock clock, Customers c
 
     /** Adds to the total of one of a lease's flows; a negative amount is a refund. */
     public void countPaid(Lease lease, String flow, long micros) {
-        transactions.changed(lease).paidMicros.merge(flow, micros, Long::sum);
+        lease.paidMicros.merge(flow, micros, Long::sum);
     }
 
     /** Starts the time in which a release fee can be disputed. */
     public void openFee(Lease lease, long micros) {
-        transactions.changed(lease).feeMicros = micros;
+        lease.feeMicros = micros;
         lease.feeS = clock.nowS();
     }
 
     /** Records that a dispute of the fee is decided, so that there is no second one. */
     public void closeFee(Lease lease) {
-        transactions.changed(lease).feeMicros = 0;
+        lease.feeMicros = 0;
     }
 
     /** Returns all held cash and covers, and frees the seller's bond. */
@@ -107,7 +106,6 @@ public record LeaseMoney(Transactions transactions, GridClock clock, Customers c
         Lease.Reseller reseller = new Lease.Reseller();
         reseller.accountId = accountId;
         reseller.priceMicros = priceMicros;
-        journal.markChanged(lease);
         lease.resellers.add(reseller);
         return Held.earlierCover(lease, lease.resellers.size() - 1);
     }

@@ -46,7 +46,7 @@ record LentUnits(Lease lease, Placement workload, long fromS, long toS, int paid
         return parts;
     }
 
-    /** Records on the workload that these units were the lender's. The caller marks the workload's lease for storing. */
+    /** Records on the workload that these units were the lender's. */
     void attributeTo(Lease lender) {
         workload.borrowedUnits.computeIfAbsent(lender.id, _ -> new Timeline()).set(fromS, toS, paidUnits + unpaidUnits);
     }

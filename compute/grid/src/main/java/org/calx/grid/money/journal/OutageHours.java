@@ -136,7 +136,6 @@ public record OutageHours(Grid grid, GridJournal journal) {
         paidOfLease.add(fromS, toS, cut.compensatedUnits);
         cut.draws.forEach(draw -> paidOfLease.add(draw.fromS(), draw.toS(), draw.units()));
         for (LentUnits part : lent) {
-            grid.changed(part.lease());
             part.attributeTo(lease);
             paidOfLease.add(part.fromS(), part.toS(), part.paidUnits());
         }
@@ -151,13 +150,12 @@ public record OutageHours(Grid grid, GridJournal journal) {
         if (unitS <= 0) {
             return false;
         }
-        grid.changed(lease);
         cut.compensatedS = toS;
         cut.compensatedUnits.set(fromS, toS, reportedUnits);
         for (LentUnits part : lent) {
             part.workload().compensatedUnits.add(part.fromS(), part.toS(), Math.min(reportedUnits, part.unpaidUnits()));
         }
-        grid.changed(node).compensatedUnits.add(fromS, toS, payable);
+        node.compensatedUnits.add(fromS, toS, payable);
         owe(lease, cut, fromS, toS, unitS);
         return true;
     }
@@ -166,7 +164,7 @@ public record OutageHours(Grid grid, GridJournal journal) {
         long netMicros = ContractValue.valueMicros(priceMicros(lease, cut, fromS, toS), unitS);
         lease.countOutageRent(netMicros);
         long micros = buy(lease, cut.payee, fromS, unitS, netMicros);
-        Account provider = grid.changed(grid.account(cut.payee));
+        Account provider = grid.account(cut.payee);
         if (provider.outageDueMicros == 0) {
             provider.outageDueS = grid.nowS() + MAX_WAIT_S;
         }
@@ -251,7 +249,7 @@ public record OutageHours(Grid grid, GridJournal journal) {
     private long reduce(Account provider, long maxMicros) {
         long micros = Math.min(maxMicros, provider.outageDueMicros);
         if (micros > 0) {
-            grid.changed(provider).outageDueMicros -= micros;
+            provider.outageDueMicros -= micros;
         }
         return micros;
     }

@@ -150,7 +150,6 @@ public final class Posting {
 
     private void change(Held pocket, long micros) {
         if (pocket != null) {
-            pocket.documents().forEach(journal::markChanged);
             pocket.add(micros);
         }
     }

@@ -59,8 +59,7 @@ public record ProviderTax(
             if (micros > owedMicros) {
                 throw ApiException.invalid("amount", "must be at most " + Amounts.decimal(owedMicros));
             }
-            transactions
-                    .changed(customers.account(providerId))
+            customers.account(providerId)
                     .taxTransfersMicros
                     .put(transfer.reference(), micros);
             add(providerId, micros);
@@ -83,7 +82,7 @@ public record ProviderTax(
 
     /** Changes the part of the venue's debt that no buyer has paid. What is refunded beyond that part is kept back like any due tax. */
     void addUnfunded(int providerId, long micros) {
-        Account provider = transactions.changed(customers.account(providerId));
+        Account provider = customers.account(providerId);
         provider.unfundedTaxMicros = Math.max(0, provider.unfundedTaxMicros + micros);
     }
 

@@ -219,7 +219,7 @@ public final class Statements {
         long toS = period.toS() == 0 ? nowS : period.toS();
         List<Object> row = new ArrayList<>(List.of(subject.id, subject.accountId));
         if (subject instanceof Lease lease) {
-            transactions.changed(lease).billedMicros += micros;
+            lease.billedMicros += micros;
             lease.billedUnitS += unitS;
             budgets.accept(lease, micros);
             row.addAll(List.of(lease.seller, lease.clusterAt(fromS), lease.model, lease.tier.name()));

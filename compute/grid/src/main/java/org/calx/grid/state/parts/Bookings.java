@@ -12,8 +12,7 @@ import org.calx.grid.state.Table;
  *
  * @param resales the open leases whose remaining time is offered
  */
-public record Bookings(
-        Transactions transactions, GridClock clock, Customers customers, Table<Node> nodes, Set<Lease> resales) {
+public record Bookings(GridClock clock, Customers customers, Table<Node> nodes, Set<Lease> resales) {
     /** Links a lease to its buyer and books its placements. */
     public void attach(Lease lease) {
         customers.account(lease.accountId).leases.add(lease);
@@ -41,7 +40,7 @@ public record Bookings(
 
     /** Gives a lease that has not started other placements. */
     public void replace(Lease lease, List<Placement> placements) {
-        transactions.changed(lease).replacePlacements(placements, clock.nowS());
+        lease.replacePlacements(placements, clock.nowS());
         placements.forEach(placement -> book(lease, placement));
     }
 }

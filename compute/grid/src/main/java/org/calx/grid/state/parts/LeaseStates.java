@@ -15,7 +15,7 @@ import org.calx.grid.state.Lease;
 import org.calx.grid.state.Texts;
 
 /** The only class that changes a lease's state and writes its history. */
-public record LeaseStates(Transactions transactions, GridClock clock) {
+public record LeaseStates(GridClock clock) {
     private static final int MAX_NOTES = 20;
     private static final Map<LeaseState, Set<LeaseState>> TRANSITIONS = Map.of(
             PENDING, Set.of(RESERVED, REJECTED),
@@ -28,7 +28,7 @@ public record LeaseStates(Transactions transactions, GridClock clock) {
             REJECTED, Set.of());
 
     /**
-     * Moves a lease to a state, which may be its current one, and marks it for storing.
+     * Moves a lease to a state, which may be its current one.
      *
      * @throws IllegalStateException if the transition is not legal
      */
@@ -36,17 +36,12 @@ public record LeaseStates(Transactions transactions, GridClock clock) {
         if (next != lease.state && !TRANSITIONS.get(lease.state).contains(next)) {
             throw new IllegalStateException("lease " + lease.id + " cannot go from " + lease.state + " to " + next);
         }
-        changed(transactions, lease).state = next;
-    }
-
-    /** Marks a lease for storing. One without a number is a draft, which is stored when its table adds it. */
-    public static Lease changed(Transactions transactions, Lease lease) {
-        return lease.id == 0 ? lease : transactions.changed(lease);
+        lease.state = next;
     }
 
     /** Adds a line to a lease's history. */
     public void note(Lease lease, String text) {
-        transactions.changed(lease).notes.add(new Note(clock.nowS(), Texts.line(text)));
+        lease.notes.add(new Note(clock.nowS(), Texts.line(text)));
         if (lease.notes.size() > MAX_NOTES) {
             lease.notes.removeFirst();
         }

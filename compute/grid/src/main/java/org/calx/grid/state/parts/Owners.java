@@ -82,7 +82,7 @@ public final class Owners {
         if (sql.number("SELECT COUNT(*) FROM lost_history WHERE is_new") > 0) {
             sql.update("UPDATE lost_history SET is_new = FALSE");
             // A waiting job may have started on a lost lease, and the end of that run must not end it.
-            jobs.open().stream().filter(Job::isWaiting).toList().forEach(job -> transactions.changed(job).attempt++);
+            jobs.open().stream().filter(Job::isWaiting).toList().forEach(job -> job.attempt++);
         }
     }
 

@@ -45,7 +45,7 @@ public final class Providers {
     public void onJoin(Account provider) {
         if (provider.admission == null) {
             boolean isNew = grid.clusters.open().stream().noneMatch(cluster -> cluster.accountId == provider.id);
-            grid.changed(provider).admission = needsAdmission && isNew ? Admission.WAITING : Admission.ADMITTED;
+            provider.admission = needsAdmission && isNew ? Admission.WAITING : Admission.ADMITTED;
         }
     }
 
@@ -179,7 +179,7 @@ public final class Providers {
                 throw ApiException.invalid("excluded", "has provider " + providerId + ", which is also named in only");
             }
         });
-        Account buyer = grid.changed(grid.account(buyerId));
+        Account buyer = grid.account(buyerId);
         buyer.onlyProviders = only;
         buyer.excludedProviders = excluded;
         return choice(buyerId);
@@ -211,7 +211,7 @@ public final class Providers {
             Notice notice = Notice.of(Notice.Topic.STANDING).inState("provider_" + admission.name());
             grid.notifier.add(accountId, name, notice);
         }
-        grid.changed(grid.account(accountId)).admission = admission;
+        grid.account(accountId).admission = admission;
         return account(
                 accountId,
                 grid.clusters.open().stream()
@@ -224,7 +224,7 @@ public final class Providers {
         int providerId = grid.cluster(lease.clusterAt(atS)).accountId;
         if (lease.origin != Lease.Origin.DISK
                 && grid.relations.partyOf(providerId) != grid.relations.partyOf(lease.accountId)) {
-            change.accept(grid.changed(grid.account(providerId)).providerRecord);
+            change.accept(grid.account(providerId).providerRecord);
         }
     }
 

@@ -1,7 +1,6 @@
 package org.calx.grid.state.parts;
 
 import java.util.function.Supplier;
-import org.calx.grid.state.Document;
 import org.calx.service.store.Transaction;
 
 /** Runs the service's transactions, and stores the documents that they change. It gives access to no document. */
@@ -14,9 +13,6 @@ public interface Transactions {
 
     /** The open transaction. */
     Transaction sql();
-
-    /** Marks a document for storing. */
-    <T extends Document> T changed(T document);
 
     /** Adds work that rebuilds an index whenever the documents are read from the store. */
     void onLoad(Runnable loader);

@@ -12,21 +12,21 @@ import org.calx.service.account.Notice;
  * The only class that changes the state of a workload: a job, an instance, or a replica, which is a job. It notifies the owner of each
  * interruption. All methods need an open transaction.
  */
-public record WorkloadStates(Transactions transactions, GridClock clock, Notifier notifier, Table<Lease> leases) {
+public record WorkloadStates(GridClock clock, Notifier notifier, Table<Lease> leases) {
     /**
      * Moves an instance to a state.
      *
      * @param reason null if its buyer wants it
      */
     public void move(Instance instance, InstanceState state, String reason) {
-        transactions.changed(instance).state = state;
+        instance.state = state;
         instance.message = reason;
         if (state.compareTo(InstanceState.RUNNING) <= 0) {
             instance.holdRejection = null;
         }
     }
 
-    /** Ends an instance for good. The caller marks it for storing. */
+    /** Ends an instance for good. */
     public static void delete(Instance instance) {
         instance.state = InstanceState.DELETED;
     }
@@ -36,7 +36,7 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
         if (job.state != JobState.RUNNING) {
             job.startedS = clock.nowS();
         }
-        transactions.changed(job).state = state;
+        job.state = state;
         if (state == JobState.RUNNING) {
             job.failureCause = null;
         }
@@ -51,7 +51,7 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
                     Notice.of(Notice.Topic.RENTAL_ENDING).about(job.leaseId).inState("interrupted");
             notifier.add(job.accountId, "job " + job.id + " interrupted " + job.attempt, notice);
         }
-        transactions.changed(job).state = JobState.QUEUED;
+        job.state = JobState.QUEUED;
         job.interruptedS = clock.nowS();
         job.message = message;
     }
@@ -77,7 +77,7 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
             // Other workloads may take the hours that it leaves idle.
             lease.wake();
             if (job.sealedSecrets != null) {
-                transactions.changed(lease).jobsWithSecrets.add(job.id);
+                lease.jobsWithSecrets.add(job.id);
             }
         }
         if (job.deadline != null && leases.get(job.deadline.fallbackId) != null) {
@@ -97,7 +97,7 @@ public record WorkloadStates(Transactions transactions, GridClock clock, Notifie
      * its table adds it.
      */
     public void setResult(Job job, JobState state, String message) {
-        (job.id == 0 ? job : transactions.changed(job)).state =
+        job.state =
                 state == JobState.SUCCEEDED && job.hasLostFiles() ? JobState.FAILED : state;
         job.message = message;
     }

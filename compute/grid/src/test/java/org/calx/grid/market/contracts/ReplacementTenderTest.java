@@ -35,7 +35,7 @@ class ReplacementTenderTest extends ContractTestBase {
         fix("2.50");
         sign(24, ContractPricing.FIXED, "2.50");
         Grid grid = ((GridService) market.grid.service).grid;
-        grid.transact(() -> grid.changed(grid.contracts.get(contractId)).isGainForCreditors = isGainForCreditors);
+        grid.transact(() -> grid.contracts.get(contractId).isGainForCreditors = isGainForCreditors);
     }
 
     private void terminate(int defaulter) {

@@ -42,7 +42,7 @@ class HedgedRentTest extends ConversionTestBase {
         GridService service = (GridService) market.grid.service;
         if (isOfEarlierRelease) {
             service.transact(grid -> {
-                grid.changed(grid.leases.get(lease.leaseId())).includeTax(null);
+                grid.leases.get(lease.leaseId()).includeTax(null);
                 return grid.sql().update("UPDATE traded_lease SET all_in_micros = 4760000 - 750000");
             });
         }

@@ -42,11 +42,6 @@ public interface Deals {
     /** For a service that keeps documents in memory: overwrites a stored document with the one in memory. */
     default void overwriteStored(Transaction sql, DealId document) {}
 
-    /** Returns the faults that the service has repaired by itself since it started. They need no operator, but fail tests. */
-    default List<String> repairedFaults() {
-        return List.of();
-    }
-
     /** Returns whether a party sees the purpose of each leg that it pays or receives. If not, it sees their sum in each entry. */
     default boolean showsPurposes() {
         return true;

@@ -123,10 +123,10 @@ public final class SelfAudit implements Auditor {
                 }
             }
             allAccounts(sql).forEach(accountId -> checkAccount(sql, accountId));
-            Stream<String> open = Stream.of(Recovery.AUDIT, HoldCheck.KIND)
+            return Stream.of(Recovery.AUDIT, HoldCheck.KIND)
                     .flatMap(kind -> new OpenItems(sql).open(kind).stream())
-                    .map(item -> item.difference.deal() + ": " + item.difference.description());
-            return Stream.concat(open, deals.repairedFaults().stream()).toList();
+                    .map(item -> item.difference.deal() + ": " + item.difference.description())
+                    .toList();
         });
     }
 

@@ -3,7 +3,6 @@ package org.calx.acceptance.simulator.venue.run;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.UnaryOperator;
 
 /** What the code of a planted fault calls. All faults are compiled in together, and at most one is on. */
 public final class FaultSwitch {
@@ -22,11 +21,6 @@ public final class FaultSwitch {
     /** Returns the right value, or the wrong one while this fault is on. */
     public static <T> T replace(String fault, T right, T wrong) {
         return !Objects.equals(right, wrong) && acts(fault) ? wrong : right;
-    }
-
-    /** Returns a document, and marks it as changed unless this fault is on. */
-    public static <T> T mark(String fault, T document, UnaryOperator<T> changed) {
-        return acts(fault) ? document : changed.apply(document);
     }
 
     private static boolean acts(String fault) {

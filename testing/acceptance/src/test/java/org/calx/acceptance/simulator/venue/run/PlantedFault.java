@@ -12,8 +12,6 @@ import org.calx.testkit.process.Launcher;
 
 /** One line of {@code testing/planted-faults.tsv}. */
 record PlantedFault(String name, String module, String className, String code, String change) {
-    private static final String MARKING = "changed(";
-
     static List<PlantedFault> all() throws IOException {
         return Files.readAllLines(Launcher.root().resolve("testing/planted-faults.tsv")).stream()
                 .filter(line -> !line.startsWith("#"))
@@ -39,9 +37,7 @@ record PlantedFault(String name, String module, String className, String code, S
     /** Returns its file's text with a call of the {@link FaultSwitch} around the marked code. */
     String plantIn(String source) {
         MatchResult found = pattern().matcher(source).results().findFirst().orElseThrow();
-        String call = code.contains(MARKING)
-                ? found.group(1).replaceFirst("(?s)(.*)\\.changed\\((.*)\\)", "mark(\"" + name + "\", $2, $1::changed)")
-                : "%s(\"%s\", %s, %s)"
+        String call = "%s(\"%s\", %s, %s)"
                         .formatted(change.matches("\\d+") ? "scale" : "replace", name, found.group(1), change);
         return source.substring(0, found.start(1)) + FaultSwitch.class.getName() + "." + call
                 + source.substring(found.end(1));
@@ -49,8 +45,7 @@ record PlantedFault(String name, String module, String className, String code, S
 
     private Pattern pattern() {
         String[] parts = code.split("\\[\\[|]]", -1);
-        String receiver = code.contains(MARKING) ? "\\b(?:\\w+(?:\\(\\))?\\.)+" : "";
-        return Pattern.compile(anyLayout(parts[0]) + "(" + receiver + anyLayout(parts[1]) + ")" + anyLayout(parts[2]));
+        return Pattern.compile(anyLayout(parts[0]) + "(" + anyLayout(parts[1]) + ")" + anyLayout(parts[2]));
     }
 
     private static String anyLayout(String text) {
