@@ -276,6 +276,7 @@ public final class Conversions {
 
     private void onHold(Escrow.Movement hold, RejectReason reason) {
         Lease lease = grid.leases.get(hold.reference());
+        lease.wake();
         Conversion conversion = grid.conversions.get(lease.sourceId);
         rent.onHold(conversion, lease, hold, reason == RejectReason.NONE);
         if (conversion.state == ConversionState.DONE) {

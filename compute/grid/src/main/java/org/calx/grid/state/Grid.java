@@ -274,6 +274,9 @@ public final class Grid implements Transactions {
             if (!lease.offers.isEmpty()) {
                 changedOffers.add(lease);
             }
+        } else if (document instanceof Instance instance) {
+            // The instance decides how much of its disk's rent is payable.
+            Optional.ofNullable(leases.get(instance.diskLeaseId)).ifPresent(Lease::wake);
         }
     }
 
