@@ -45,13 +45,8 @@ public final class Defaulters {
         grid.onLoad(() -> grid.accounts.open().stream()
                 .filter(account -> account.closeOut != null)
                 .forEach(account -> accountIds.add(account.accountId)));
-        accountReports = new AccountReports(grid.clock,
-                grid.customers,
-                grid.accounts,
-                grid.nodes,
-                grid.contracts,
-                grid.contractValues,
-                escrow);
+        accountReports = new AccountReports(
+                grid.clock, grid.customers, grid.accounts, grid.nodes, grid.contracts, grid.contractValues, escrow);
     }
 
     public void doWork() {

@@ -108,16 +108,14 @@ public record Departure(
             job.logBytes = 0;
         }
         for (long id : ids("instance", accountId)) {
-            Instance instance =
-                    workloads.instances().find(id).orElseThrow();
+            Instance instance = workloads.instances().find(id).orElseThrow();
             instance.forget();
             instance.name = "erased";
             instance.image = "";
             instance.message = null;
         }
         for (long id : ids("deployment", accountId)) {
-            Deployment service =
-                    workloads.deployments().find(id).orElseThrow();
+            Deployment service = workloads.deployments().find(id).orElseThrow();
             service.name = "erased";
             service.urlGrants = List.of();
         }

@@ -32,7 +32,8 @@ import org.calx.service.facts.EstateFacts.Owed;
 import org.calx.service.facts.EstateFacts.PledgeLimit;
 
 /** Reports accounts' booked hours and unpaid debts to the register of claims. */
-public record AccountReports(GridClock clock,
+public record AccountReports(
+        GridClock clock,
         Customers customers,
         Table<Account> accounts,
         Table<Node> nodes,

@@ -154,8 +154,7 @@ record DiskChanges(Grid grid, Instances instances, InstanceRentals rentals, User
     /** Whether a waiting instance must go on waiting for a volume, which it then gives as its reason. */
     boolean awaitsVolume(Instance instance) {
         Optional<String> busy = grid.diskFiles.busyVolume(instance).map(DiskFiles.BusyVolume::reason);
-        busy.filter(reason -> !reason.equals(instance.message))
-                .ifPresent(reason -> instance.message = reason);
+        busy.filter(reason -> !reason.equals(instance.message)).ifPresent(reason -> instance.message = reason);
         return busy.isPresent();
     }
 

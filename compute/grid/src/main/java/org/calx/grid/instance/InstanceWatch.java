@@ -95,8 +95,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
     private Optional<Runnable> step(Instance instance) {
         long nowS = grid.nowS();
         if (!instance.isKept()) {
-            return when(!instance.isSaved() && nowS - instance.goneS > LISTED_S, () -> instance
-                    .forget());
+            return when(!instance.isSaved() && nowS - instance.goneS > LISTED_S, () -> instance.forget());
         }
         Lease disk = instances.disk(instance).orElse(null);
         if (!instance.isPlaced()) {
@@ -203,9 +202,7 @@ public record InstanceWatch(Grid grid, Instances instances, InstanceRentals rent
             return Optional.of(() -> stop(instance, "the account is restricted"));
         }
         if (grid.ownership.isPaused(instance)) {
-            return when(
-                    !Ownership.ORPHANED.equals(instance.message),
-                    () -> instance.message = Ownership.ORPHANED);
+            return when(!Ownership.ORPHANED.equals(instance.message), () -> instance.message = Ownership.ORPHANED);
         }
         if (!instance.isPlaced()) {
             return firstPlace(instance).map(_ -> () -> launch(instance));

@@ -81,8 +81,7 @@ public record GradeChecks(Grid grid, Jobs jobs) {
             String figures = results.get(placement.nodeName);
             Optional<String> shortfall = Optional.ofNullable(figures).flatMap(text -> shortfall(placement, text));
             shortfall.ifPresent(reason -> {
-                placement.node.voidedGradeS =
-                        placement.node.spec.grade().measuredS();
+                placement.node.voidedGradeS = placement.node.spec.grade().measuredS();
                 grid.note(lease, "node " + placement.nodeName + " failed a check, which voids its grade: " + reason);
             });
             if (figures == null || shortfall.isPresent()) {

@@ -299,8 +299,7 @@ public record JobFiles(Grid grid, FileStore files) {
 
     /** Deletes expired volumes, and old files on a thread of its own. */
     public void prune() {
-        new VolumeExpiry(grid.clock, grid.customers, grid.notifier, grid.accounts, new Volumes(grid, files))
-                .check();
+        new VolumeExpiry(grid.clock, grid.customers, grid.notifier, grid.accounts, new Volumes(grid, files)).check();
         Set<Integer> busy = grid.jobs.open().stream()
                 .filter(job -> job.archive != null)
                 .map(job -> job.accountId)

@@ -12,11 +12,7 @@ import org.calx.service.account.Notice;
 import org.calx.support.limits.TrustLevel;
 
 /** Deletes the volumes that an account keeps above its quota if it is unfunded or does not pay for them, after two notices. Needs a transaction. */
-record VolumeExpiry(GridClock clock,
-        Customers customers,
-        Notifier notifier,
-        Table<Account> accounts,
-        Volumes volumes) {
+record VolumeExpiry(GridClock clock, Customers customers, Notifier notifier, Table<Account> accounts, Volumes volumes) {
     private static final long NOTICE_S = Duration.ofDays(30).toSeconds();
     private static final long REMINDER_S = Duration.ofDays(7).toSeconds();
 

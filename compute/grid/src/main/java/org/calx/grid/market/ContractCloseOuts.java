@@ -18,7 +18,8 @@ import org.calx.grid.state.parts.ContractValues;
 
 /** Settles the two-way contracts of an account whose default is declared. */
 @Internal
-public record ContractCloseOuts(ContractValues contractValues,
+public record ContractCloseOuts(
+        ContractValues contractValues,
         Table<Lease> leases,
         Table<FirmContract> contractTable,
         ContractNotices contractNotices,

@@ -27,7 +27,8 @@ import org.calx.grid.state.parts.GridClock;
 import org.calx.service.method.ApiException;
 
 /** Keeps the security of firm contracts at what the curve requires. */
-record ContractSecurities(GridClock clock,
+record ContractSecurities(
+        GridClock clock,
         Customers customers,
         ContractValues contractValues,
         Table<FirmContract> contracts,

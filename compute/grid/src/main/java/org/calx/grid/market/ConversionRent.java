@@ -55,8 +55,7 @@ record ConversionRent(
                 || freeAfterMicros(conversion, future) < rentMicros(lease)) {
             return false;
         }
-        conversion.dueByS =
-                Math.clamp(lease.startS, grid.nowS() + SETTLES_WITHIN_S, grid.nowS() + MAX_WAIT_S);
+        conversion.dueByS = Math.clamp(lease.startS, grid.nowS() + SETTLES_WITHIN_S, grid.nowS() + MAX_WAIT_S);
         long firstMicros = lease.valueMicros(lease.startS, conversion.dueByS);
         hold(lease, firstMicros + feeMicros(rentMicros(lease) - firstMicros));
         return true;

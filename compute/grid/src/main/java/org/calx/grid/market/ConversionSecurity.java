@@ -15,7 +15,8 @@ import org.calx.grid.state.parts.MarketPolicy;
 import org.calx.service.ServiceRuntime;
 
 /** The deposit of a conversion's provider, from before the futures trade until its contract takes it over. */
-record ConversionSecurity(ServiceRuntime runtime,
+record ConversionSecurity(
+        ServiceRuntime runtime,
         MarketPolicy policy,
         Customers customers,
         Table<BasisQuote> quotes,

@@ -59,14 +59,14 @@ public final class Conversions {
         this.matcher = matcher;
         this.leases = leases;
         journal = escrow.journal();
-        conversionSecurity =
-                new ConversionSecurity(grid.runtime, grid.policy, grid.customers, grid.quotes, journal);
+        conversionSecurity = new ConversionSecurity(grid.runtime, grid.policy, grid.customers, grid.quotes, journal);
         rent = new ConversionRent(grid, leases, leases.settlement, conversionSecurity, leases.contractRules);
         escrow.onAnswer(Escrow.Kind.CONVERSION, this::onHold);
         grid.onLoad(() -> hasAnswers = true);
         conversionViews = new ConversionViews(grid);
         conversionNodes = new ConversionNodes(grid, matcher);
-        deadQuotes = new DeadQuotes(grid.clock, grid.runtime, grid.settings, grid.customers, grid.clusters, grid.quotes);
+        deadQuotes =
+                new DeadQuotes(grid.clock, grid.runtime, grid.settings, grid.customers, grid.clusters, grid.quotes);
     }
 
     /** Posts a basis. Nothing is held or set aside until it is taken. */

@@ -17,7 +17,8 @@ import org.calx.grid.state.parts.LeaseStates;
 import org.calx.service.method.ApiException;
 
 /** Buys on-demand hours at once for a workload that has none: its own were sold or given up, or the venue was not there to renew. */
-record Fallbacks(GridClock clock,
+record Fallbacks(
+        GridClock clock,
         CountryBars bars,
         LeaseStates leaseStates,
         Actor actor,

@@ -47,7 +47,8 @@ public final class FirmContracts {
         this.grid = grid;
         this.leases = leases;
         hedges = new ContractHedges(grid.runtime, grid.contractValues, grid.contracts);
-        securities = new ContractSecurities(grid.clock,
+        securities = new ContractSecurities(
+                grid.clock,
                 grid.customers,
                 grid.contractValues,
                 grid.contracts,
@@ -58,7 +59,8 @@ public final class FirmContracts {
         notices = new ContractNotices(grid.settings, grid.notifier);
         deadlines = new ContractDeadlines(grid.clock, grid.runtime, grid.customers);
         escrow.onAnswer(Escrow.Kind.CONTRACT, this::onHold);
-        contractCloseOuts = new ContractCloseOuts(grid.contractValues,
+        contractCloseOuts = new ContractCloseOuts(
+                grid.contractValues,
                 grid.leases,
                 grid.contracts,
                 new ContractNotices(grid.settings, grid.notifier),

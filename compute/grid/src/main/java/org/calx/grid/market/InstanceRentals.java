@@ -189,7 +189,8 @@ public record InstanceRentals(Grid grid, Matcher matcher, Leases leases, Settlem
     private Optional<Place> best(Instance instance, Stream<Node> nodes, Optional<String> obstacle) {
         return nodes.filter(new InstanceFit(instance)::suits)
                 .map(node -> match(instance, node))
-                .sorted(Comparator.comparing((Match match) -> new FailedStarts(grid.clock, grid.customers, grid.leases, grid.leaseStates)
+                .sorted(Comparator.comparing((Match match) -> new FailedStarts(
+                                        grid.clock, grid.customers, grid.leases, grid.leaseStates)
                                 .isAvoided(instance.accountId, match.cluster()))
                         .thenComparing(match -> !match.cluster().features.contains(Syncing.NETWORK))
                         .thenComparingLong(Match::priceMicros))

@@ -22,11 +22,7 @@ import org.calx.grid.state.parts.Tenancies;
  * Cuts a resold part out of a lease. What stays its buyer's becomes up to three leases: the time before, the other GPUs, and the time after.
  * The first of them keeps the lease's number. The exchange holds one total for an account, so money moves between leases without a command.
  */
-record LeaseParts(GridClock clock,
-        Tenancies tenancies,
-        Leases leases,
-        Settlement settlement,
-        Successions successions) {
+record LeaseParts(GridClock clock, Tenancies tenancies, Leases leases, Settlement settlement, Successions successions) {
     private static final int MAX_RESELLERS = 20;
     private static final Set<Lease.Origin> RESELLABLE =
             Set.of(Lease.Origin.RENT, Lease.Origin.BID, Lease.Origin.RESALE, Lease.Origin.HEDGE);

@@ -67,11 +67,11 @@ public final class Leases implements Hours {
         this.settlement = settlement;
         this.bills = bills;
         money = journal.leases();
-        contractRules = new ContractRules(grid.clock, grid.runtime, grid.policy, grid.accounts, grid.leases, grid.forwardDeals);
+        contractRules =
+                new ContractRules(grid.clock, grid.runtime, grid.policy, grid.accounts, grid.leases, grid.forwardDeals);
         fees = new LeavingFees(grid, settlement, new ContractDamages(grid, escrow, bills), contractRules);
         userBudgets = new UserBudgets(grid);
-        renewals =
-                new RenewalRules(grid.clock, grid.parties, grid.supply, grid.leaseStates, pricing, userBudgets);
+        renewals = new RenewalRules(grid.clock, grid.parties, grid.supply, grid.leaseStates, pricing, userBudgets);
         extensions = new Extensions(grid, matcher, renewals, fees, bills, money, userBudgets, contractRules);
         jobMatcher = new JobMatcher(
                 grid, matcher, new FailedStarts(grid.clock, grid.customers, grid.leases, grid.leaseStates));

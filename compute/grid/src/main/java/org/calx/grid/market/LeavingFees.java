@@ -51,7 +51,8 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
             long priceMicros = Objects.requireNonNullElseGet(
                     resold.placements.getFirst().costMicros,
                     () -> resold.pricesMicros.floorEntry(want.fromS()).getValue());
-            costMicros = new ContractRules(grid.clock,
+            costMicros = new ContractRules(
+                                    grid.clock,
                                     grid.runtime,
                                     grid.policy,
                                     grid.accounts,

@@ -19,10 +19,7 @@ import org.calx.grid.state.Table;
  *
  * @param book puts a new part into the book, with its offer's place in time
  */
-record OfferParts(Table<Order> orders,
-        Leases leases,
-        Consumer<Order> book,
-        LongFunction<Optional<ContractLot>> lots) {
+record OfferParts(Table<Order> orders, Leases leases, Consumer<Order> book, LongFunction<Optional<ContractLot>> lots) {
     /** The sold nodes' hours before and after become offers. The provider's other nodes stay on offer for the whole window. */
     void ofProvider(Order offer, Window sold, List<Placement> taken) {
         around(offer.window, sold).forEach(window -> {

@@ -27,11 +27,7 @@ import org.calx.service.account.Notice;
  * Keeps workloads on their nodes. Hours that have not begun can change nodes within their cluster at no cost to anybody, so they move to
  * their buyer's workload, and away from a stranger's. Where they cannot, that stranger gets notice.
  */
-record Places(GridClock clock,
-        Parties parties,
-        Tenancies tenancies,
-        Table<FirmContract> contracts,
-        Matcher matcher) {
+record Places(GridClock clock, Parties parties, Tenancies tenancies, Table<FirmContract> contracts, Matcher matcher) {
     /** Call it whenever a lease has changed. */
     void review(Lease lease) {
         if (lease.tier == Tier.SPOT || lease.origin == Lease.Origin.DISK) {

@@ -22,7 +22,8 @@ import org.calx.service.account.Notice;
  * The terms on which a lease renews. Its price rises only after its fixed time, after a notice, and as far as its buyer has accepted.
  * The price is then fixed again.
  */
-record RenewalRules(GridClock clock,
+record RenewalRules(
+        GridClock clock,
         Parties parties,
         Supply supply,
         LeaseStates leaseStates,

@@ -28,11 +28,8 @@ import org.calx.grid.state.parts.Parties;
  * answer can be signed, so a friend of the injured party must beat every rival. A friend of the defaulter needs the injured party's
  * signature. Contracts of release 0.6.0 follow {@link OfferedDamages} instead.
  */
-record ReplacementTenders(GridClock clock,
-        Settings settings,
-        Parties parties,
-        ForwardDeals forwardDeals,
-        Tenders tenders) {
+record ReplacementTenders(
+        GridClock clock, Settings settings, Parties parties, ForwardDeals forwardDeals, Tenders tenders) {
 
     /**
      * Posts the tender. A repeat changes nothing.
@@ -63,8 +60,7 @@ record ReplacementTenders(GridClock clock,
                 signed.pricing(),
                 signed.grade(),
                 signed.region());
-        contract.damagesTest.tenderId =
-                forwardDeals.tenders().add(tender).id;
+        contract.damagesTest.tenderId = forwardDeals.tenders().add(tender).id;
         holdEstate(tender, contract);
         new ContractNotices(settings, parties.notifier()).both(contract, "damages_tested", 0, tender.expiresS);
     }
@@ -113,8 +109,7 @@ record ReplacementTenders(GridClock clock,
     /** Keeps a declared default open while the tender may bring its creditors a gain. */
     private void holdEstate(Tender tender, FirmContract contract) {
         Account defaulter = defaulter(contract);
-        if (defaulter.closeOut != null
-                && contract.damagesTest.lossMicros < 0) {
+        if (defaulter.closeOut != null && contract.damagesTest.lossMicros < 0) {
             defaulter.closeOut.tenderIds.add(tender.id);
         }
     }

@@ -96,7 +96,8 @@ final class AvailabilityMethods {
     AvailabilityMethods(GridService service, ServiceMethods<Grid> methods) {
         this.service = service;
         this.methods = methods;
-        listings = new Listings(service.grid.clock,
+        listings = new Listings(
+                service.grid.clock,
                 service.grid.policy,
                 service.grid.customers,
                 service.grid.supply,

@@ -105,7 +105,8 @@ final class ContractMethods {
     private final TitleSecurity titleSecurity;
     private final Deposits deposits;
 
-    ContractMethods(ServiceRuntime runtime,
+    ContractMethods(
+            ServiceRuntime runtime,
             Customers customers,
             ForwardDeals forwardDeals,
             Tenders tenders,

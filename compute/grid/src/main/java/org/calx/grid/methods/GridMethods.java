@@ -74,8 +74,7 @@ public final class GridMethods {
         new HedgeRequestMethods(grid.hedgeRequests, service.hedgeRequests, methods).declare();
         ContractViews views =
                 new ContractViews(grid, grid.clock, grid.policy, grid.clusters, grid.contractValues, service.tenders);
-        new ContractMethods(grid.runtime, grid.customers, grid.forwardDeals, service.tenders, methods, views)
-                .declare();
+        new ContractMethods(grid.runtime, grid.customers, grid.forwardDeals, service.tenders, methods, views).declare();
         new BudgetMethods(grid, grid.customers, new UserBudgets(grid), service.bills, methods).declare(api);
         new ChartMethods(service, methods).declare();
         new CreditMethods(service, methods).declare();

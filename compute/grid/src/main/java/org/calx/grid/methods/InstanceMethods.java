@@ -259,8 +259,7 @@ public record InstanceMethods(GridService service, ServiceMethods<Grid> methods)
                         .errors(NOT_FOUND),
                 (caller, request) -> {
                     long micros = Amounts.micros("price", request.price());
-                    grid.clusters.owned(caller.accountId(), request.clusterId()).storagePriceMicros =
-                            micros;
+                    grid.clusters.owned(caller.accountId(), request.clusterId()).storagePriceMicros = micros;
                     return request;
                 });
         methods.inMemory(

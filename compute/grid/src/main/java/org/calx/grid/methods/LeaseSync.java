@@ -62,8 +62,7 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
         Deposits deposits = new Deposits(grid.runtime, grid.customers, grid.accounts);
         LeaseTotals totals = new LeaseTotals(grid, grid.clock, grid.settings, grid.leases, grid.contracts);
         TitleSecurity titles = new TitleSecurity(grid.runtime, grid.contracts);
-        RentSecurity rents =
-                new RentSecurity(grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
+        RentSecurity rents = new RentSecurity(grid.contracts, new ContractDamages(grid, service.escrow, service.bills));
         AccountReports reports = service.defaulters.accountReports;
         SharedFacts.CONTRACT_DEPOSIT.serve(
                 api,

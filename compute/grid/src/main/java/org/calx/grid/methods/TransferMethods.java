@@ -84,8 +84,7 @@ record TransferMethods(GridService service, ServiceMethods<Grid> methods) {
             throw WRONG_STATE.because("lease " + lease.id + " was paid by card, and cannot be transferred");
         }
         grid.bars.require(lease, request.toAccount());
-        lease
-                .transfer(new Lease.Transfer(from, request.toAccount(), request.reference()), request.requestId());
+        lease.transfer(new Lease.Transfer(from, request.toAccount(), request.reference()), request.requestId());
         grid.note(lease, "transferred");
         return "ok";
     }

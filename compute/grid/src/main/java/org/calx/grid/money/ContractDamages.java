@@ -179,9 +179,8 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
             leaseDamages().compensateRest(lease, fromS);
         } else {
             long unitS = lease.units * (lease.endS - fromS);
-            contract
-                    .addRecourse(
-                            ContractValue.valueMicros(contract.netMicros(contract.monthOf(lease).priceMicros), unitS));
+            contract.addRecourse(
+                    ContractValue.valueMicros(contract.netMicros(contract.monthOf(lease).priceMicros), unitS));
             credit(contract, lease, new Lease.Claim(fromS, lease.endS, riseMicros(contract, lease)), unitS);
         }
     }
@@ -192,7 +191,8 @@ public record ContractDamages(Grid grid, Escrow escrow, Bills bills) {
     }
 
     private LeaseDamages leaseDamages() {
-        return new LeaseDamages(grid.curves, grid.leases, new ExcusedHours(grid, grid.clock, grid.runtime), escrow.journal());
+        return new LeaseDamages(
+                grid.curves, grid.leases, new ExcusedHours(grid, grid.clock, grid.runtime), escrow.journal());
     }
 
     private long riseMicros(FirmContract contract, Lease lease) {

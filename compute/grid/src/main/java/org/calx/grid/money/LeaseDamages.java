@@ -66,11 +66,10 @@ record LeaseDamages(Curves curves, Table<Lease> leases, ExcusedHours excusedHour
     void compensateRest(Lease lease, long fromS) {
         riseMicros(lease, fromS, lease.endS).ifPresent(riseMicros -> {
             long unitS = lease.units * (lease.endS - fromS);
-            lease
-                    .markUndelivered(
-                            lease.origin == Lease.Origin.RESALE
-                                    ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
-                                    : lease.valueMicros(fromS, lease.endS));
+            lease.markUndelivered(
+                    lease.origin == Lease.Origin.RESALE
+                            ? ContractValue.valueMicros(providerPriceMicros(lease), unitS)
+                            : lease.valueMicros(fromS, lease.endS));
             compensate(lease, new Lease.Claim(fromS, lease.endS, riseMicros), unitS);
         });
     }

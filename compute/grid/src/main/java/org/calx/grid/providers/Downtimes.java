@@ -204,8 +204,7 @@ public record Downtimes(
     }
 
     private long nextNumber(Cluster cluster) {
-        cluster.calendar.lastMaintenanceId =
-                transactions.sql().numberAfter(cluster.calendar.lastMaintenanceId);
+        cluster.calendar.lastMaintenanceId = transactions.sql().numberAfter(cluster.calendar.lastMaintenanceId);
         return cluster.calendar.lastMaintenanceId;
     }
 }

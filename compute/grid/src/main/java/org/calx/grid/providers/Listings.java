@@ -39,7 +39,8 @@ import org.calx.grid.state.parts.Supply;
 import org.calx.service.method.ApiException;
 
 /** Sets and shows whether machines are listed, and until when. */
-public record Listings(GridClock clock,
+public record Listings(
+        GridClock clock,
         MarketPolicy policy,
         Customers customers,
         Supply supply,
@@ -60,11 +61,7 @@ public record Listings(GridClock clock,
                 .isPresent()) {
             throw ApiException.invalid("terms.end_s", "must be a future time in seconds; unlist to stop at once");
         }
-        cluster
-                .calendar
-                .endsS
-                .keySet()
-                .removeIf(name -> !name.isEmpty() && !cluster.nodes.containsKey(name));
+        cluster.calendar.endsS.keySet().removeIf(name -> !name.isEmpty() && !cluster.nodes.containsKey(name));
         cluster.calendar.endsS.remove(node);
         (terms.listed() ? terms.endS() : Optional.of(UNLISTED_S))
                 .ifPresent(endS -> cluster.calendar.endsS.put(node, endS));

@@ -14,7 +14,8 @@ import org.calx.grid.state.parts.ForwardDeals;
 import org.calx.service.Outage;
 
 /** Postpones the stored deadlines of the compute market by an outage. Periods that run from a fact ask {@code GridClock.outages} instead. */
-public record OutageDeadlines(Table<Account> accounts,
+public record OutageDeadlines(
+        Table<Account> accounts,
         Table<Lease> leases,
         ForwardDeals forwardDeals,
         Table<Auction> auctions,
@@ -52,7 +53,8 @@ public record OutageDeadlines(Table<Account> accounts,
             tender.expiresS = laterUpTo(tender.expiresS, tender.terms.startS());
         }
         for (Auction auction : auctions.open()) {
-            auction.closesS = laterUpTo(auction.closesS, leases.find(auction.leaseId).orElseThrow().startS);
+            auction.closesS =
+                    laterUpTo(auction.closesS, leases.find(auction.leaseId).orElseThrow().startS);
         }
         for (Conversion conversion : forwardDeals.conversions().open()) {
             // Its deposit pays only for the hours up to the old deadline.
@@ -63,9 +65,7 @@ public record OutageDeadlines(Table<Account> accounts,
     private void ofStorage() {
         for (Account account : accounts.open()) {
             account.volumesDueS = later(account.volumesDueS);
-            account.volumeHistories
-                    .values()
-                    .forEach(volume -> volume.uploadUntilS = later(volume.uploadUntilS));
+            account.volumeHistories.values().forEach(volume -> volume.uploadUntilS = later(volume.uploadUntilS));
         }
         for (Instance instance : instances.open()) {
             instance.storage.copyDueS = later(instance.storage.copyDueS);

@@ -185,8 +185,7 @@ final class Replicas {
             if (isProven && replica.version == service.version && service.failures > 0 && !hasFailed(service)) {
                 change(() -> service.failures = 0);
             }
-            health.failure(replica.check, nowS)
-                    .ifPresent(reason -> change(() -> fail(service, replica, reason)));
+            health.failure(replica.check, nowS).ifPresent(reason -> change(() -> fail(service, replica, reason)));
         });
     }
 

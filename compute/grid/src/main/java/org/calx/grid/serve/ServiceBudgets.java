@@ -82,8 +82,7 @@ record ServiceBudgets(GridClock clock, Table<Lease> leases, Renewals renewals) {
         }
         for (Lease lease : leases(service).toList()) {
             if (lease.isLive() && lease.renewal == null) {
-                lease
-                        .renewAsReplica(valueMicros(lease), renewals.priceMicros(lease), service.maxPriceMicros);
+                lease.renewAsReplica(valueMicros(lease), renewals.priceMicros(lease), service.maxPriceMicros);
             }
             if (isShort(service, lease)) {
                 long stepMicros = Amounts.valueMicros(

@@ -287,12 +287,8 @@ public final class GridService
         Outage inLeaseTime =
                 grid.followsVenueClock() ? outage : grid.runtime.gaps().inRealTime(outage);
         grid.transact(transaction, () -> {
-            new OutageDeadlines(grid.accounts,
-                            grid.leases,
-                            grid.forwardDeals,
-                            grid.auctions,
-                            grid.instances,
-                            inLeaseTime)
+            new OutageDeadlines(
+                            grid.accounts, grid.leases, grid.forwardDeals, grid.auctions, grid.instances, inLeaseTime)
                     .postpone();
             return null;
         });

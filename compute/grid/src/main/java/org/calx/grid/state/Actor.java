@@ -1,10 +1,10 @@
 package org.calx.grid.state;
 
 import java.util.Optional;
+import org.calx.annotation.Internal;
 import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.Caller;
-import org.calx.annotation.Internal;
 
 /** The user for whom the open transaction works. */
 public final class Actor {

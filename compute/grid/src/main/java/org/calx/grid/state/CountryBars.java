@@ -31,10 +31,7 @@ public final class CountryBars {
     private long knownS;
     private Optional<CountryRegister> register = Optional.empty();
 
-    CountryBars(GridClock clock,
-            Customers customers,
-            Table<Cluster> clusters,
-            CustomerCountries countries) {
+    CountryBars(GridClock clock, Customers customers, Table<Cluster> clusters, CustomerCountries countries) {
         this.clock = clock;
         this.customers = customers;
         this.clusters = clusters;

@@ -1,6 +1,7 @@
 package org.calx.grid.state;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.ApiException;
 import org.calx.service.method.Caller;
-import java.util.ArrayList;
 
 /** Whose each job, lease, instance and service is within its account, and what that person's colleagues may do with it. */
 public final class Ownership {

@@ -88,7 +88,8 @@ class LeaseAuditTest {
         grid().transact(() -> grid().leases.require(leaseId).greenWh += 3);
         market.restart();
         assertThat(grid().leases.get(leaseId)).isNull();
-        assertThat(grid().transact(() -> grid().leases.require(leaseId).greenWh)).isEqualTo(5);
+        assertThat(grid().transact(() -> grid().leases.require(leaseId).greenWh))
+                .isEqualTo(5);
     }
 
     @Test

@@ -13,8 +13,8 @@ import org.calx.grid.protocol.Enrolment.Joined;
 import org.calx.grid.protocol.internal.Clustering;
 import org.calx.provider.Disk;
 import org.calx.provider.ToolException;
-import org.calx.service.Secrets;
 import org.calx.provider.internal.network.ServerAddress;
+import org.calx.service.Secrets;
 
 /**
  * A cluster's place at a venue. It is saved before the token is spent, so that an interrupted join can be repeated.

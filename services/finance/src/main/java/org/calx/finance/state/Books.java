@@ -27,8 +27,8 @@ import org.calx.service.recovery.OpenItems;
 import org.calx.service.recovery.Recovery;
 import org.calx.service.store.EntityTable;
 import org.calx.service.store.Transaction;
-import org.calx.view.VenueMirror;
 import org.calx.service.store.changes.UnitOfWork;
+import org.calx.view.VenueMirror;
 
 /** One transaction's view of the store. It reads each document once, and {@link #save} writes those that have changed. */
 public final class Books {

@@ -32,7 +32,7 @@ public final class Waits {
     public static void untilInterrupted(Waiting work) {
         try {
             work.run();
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
@@ -55,7 +55,7 @@ public final class Waits {
     public static boolean pauseUnless(CountDownLatch stopped, Duration pause) {
         try {
             return !await(stopped, pause.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (InterruptedException _) {
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }

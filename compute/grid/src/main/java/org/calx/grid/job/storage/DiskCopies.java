@@ -25,7 +25,8 @@ import org.calx.service.account.Notice;
 import org.calx.service.method.ApiException;
 
 /** Decides when an instance's disk is saved, and keeps its one copy at the venue. Methods that change something need a transaction. */
-public record DiskCopies(GridClock clock,
+public record DiskCopies(
+        GridClock clock,
         Parties parties,
         Supply supply,
         Tenancies tenancies,
@@ -304,8 +305,7 @@ public record DiskCopies(GridClock clock,
                 && instance.hasRun
                 && canSave(instance);
         if (isSpare != (state.copyDueS != 0)) {
-            return Optional.of(
-                    () -> instance.storage.copyDueS = isSpare ? clock.nowS() + REMINDER_S : 0);
+            return Optional.of(() -> instance.storage.copyDueS = isSpare ? clock.nowS() + REMINDER_S : 0);
         }
         return isSpare && clock.nowS() >= state.copyDueS ? Optional.of(() -> delete(instance)) : Optional.empty();
     }
@@ -314,9 +314,7 @@ public record DiskCopies(GridClock clock,
         DiskState state = instance.storage;
         if (!parties.customers().isActive(instance.accountId)) {
             // A restricted account cannot start it, and gets a new reminder afterwards.
-            return state.isReminded
-                    ? Optional.of(() -> instance.storage.isReminded = false)
-                    : Optional.empty();
+            return state.isReminded ? Optional.of(() -> instance.storage.isReminded = false) : Optional.empty();
         }
         if (!state.isReminded && clock.nowS() >= state.copyDueS - REMINDER_S) {
             return Optional.of(() -> {

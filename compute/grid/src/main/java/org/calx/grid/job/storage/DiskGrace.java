@@ -13,7 +13,8 @@ import org.calx.grid.state.parts.GridClock;
 import org.calx.grid.state.parts.LeaseStates;
 
 /** Keeps an instance's disk longer, for free, if its buyer cannot reach it on its last day. It may be the only copy. */
-public record DiskGrace(GridClock clock,
+public record DiskGrace(
+        GridClock clock,
         Customers customers,
         Table<Node> nodes,
         LeaseStates leaseStates,

@@ -8,7 +8,8 @@ public final class DiskParts {
 
     /** Returns the part that saves and restores disks. */
     public static DiskCopies copies(Grid grid) {
-        return new DiskCopies(grid.clock, grid.parties, grid.supply, grid.tenancies, grid.allWorkloads, () -> grid.diskFiles);
+        return new DiskCopies(
+                grid.clock, grid.parties, grid.supply, grid.tenancies, grid.allWorkloads, () -> grid.diskFiles);
     }
 
     /** Returns the part that keeps a disk while its owner cannot fetch it. */

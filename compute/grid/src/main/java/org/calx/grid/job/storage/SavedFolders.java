@@ -286,9 +286,7 @@ public record SavedFolders(
     }
 
     private void delete(Account account, Predicate<KeptFolder> isDeleted) {
-        for (KeptFolder folder : account.savedFolders.stream()
-                .filter(isDeleted)
-                .toList()) {
+        for (KeptFolder folder : account.savedFolders.stream().filter(isDeleted).toList()) {
             if (!folder.needsProvider()) {
                 account.savedFolders.remove(folder);
             }

@@ -15,7 +15,8 @@ import org.calx.grid.state.parts.ModelCurve;
 import org.calx.service.ServiceRuntime;
 
 /** What firm contracts change about ordinary leases. */
-public record ContractRules(GridClock clock,
+public record ContractRules(
+        GridClock clock,
         ServiceRuntime runtime,
         MarketPolicy policy,
         Table<Account> accounts,

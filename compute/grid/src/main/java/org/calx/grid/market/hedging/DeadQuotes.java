@@ -14,7 +14,8 @@ import org.calx.service.ServiceRuntime;
 import org.calx.view.AccountView;
 
 /** Keeps basis quotes that cannot trade from hiding those that can. */
-public record DeadQuotes(GridClock clock,
+public record DeadQuotes(
+        GridClock clock,
         ServiceRuntime runtime,
         Settings settings,
         Customers customers,

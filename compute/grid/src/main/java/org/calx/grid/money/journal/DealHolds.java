@@ -63,10 +63,8 @@ public record DealHolds(
         if (named.isEmpty() || owners.size() < named.size() || !owners.containsAll(dueMicros.keySet())) {
             return Optional.empty();
         }
-        return Optional.of(() -> named.forEach(held -> {
-            held.documents().forEach(transactions::changed);
-            held.add(dueMicros.getOrDefault(held.accountId(), 0L) - held.balanceMicros());
-        }));
+        return Optional.of(() ->
+                named.forEach(held -> held.add(dueMicros.getOrDefault(held.accountId(), 0L) - held.balanceMicros())));
     }
 
     /** Returns an account's first pocket with enough cash among the deals that a payment's reference can stand for. */

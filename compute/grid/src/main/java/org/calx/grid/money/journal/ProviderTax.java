@@ -59,9 +59,7 @@ public record ProviderTax(
             if (micros > owedMicros) {
                 throw ApiException.invalid("amount", "must be at most " + Amounts.decimal(owedMicros));
             }
-            customers.account(providerId)
-                    .taxTransfersMicros
-                    .put(transfer.reference(), micros);
+            customers.account(providerId).taxTransfersMicros.put(transfer.reference(), micros);
             add(providerId, micros);
             addUnfunded(providerId, -micros);
         } else if (recordedMicros != micros) {

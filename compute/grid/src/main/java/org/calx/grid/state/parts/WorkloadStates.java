@@ -97,8 +97,7 @@ public record WorkloadStates(GridClock clock, Notifier notifier, Table<Lease> le
      * its table adds it.
      */
     public void setResult(Job job, JobState state, String message) {
-        job.state =
-                state == JobState.SUCCEEDED && job.hasLostFiles() ? JobState.FAILED : state;
+        job.state = state == JobState.SUCCEEDED && job.hasLostFiles() ? JobState.FAILED : state;
         job.message = message;
     }
 }

@@ -32,8 +32,6 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.report.Seeds;
 import org.calx.service.method.NoParams;
 import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 /** Writers side by side. */
 class SharedVolumesTest extends VolumeWritersTestBase {

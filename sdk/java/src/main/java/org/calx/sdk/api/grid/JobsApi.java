@@ -10,7 +10,11 @@ public final class JobsApi {
 
     /** Reports the leases that the cluster cannot deliver, and returns its work. */
     public static Request<Synced> agentSync(String secret, long revision, List<Fault> faults, List<String> features) {
-        return Request.of("public/grid.agent_sync", Synced.class).with("secret", secret).with("revision", revision).with("faults", faults).with("features", features);
+        return Request.of("public/grid.agent_sync", Synced.class)
+                .with("secret", secret)
+                .with("revision", revision)
+                .with("faults", faults)
+                .with("features", features);
     }
 
     /** Checks a job file, and returns what to upload and the quote of its machines. Optional: lease_id, hours, env, secrets. */
@@ -20,7 +24,9 @@ public final class JobsApi {
 
     /** Runs a job file on a lease, or on machines that are rented for it. Optional: lease_id, hours, env, secrets, max_price, archive, folder_sha256. */
     public static Request<JobView> runJob(String requestId, String file) {
-        return Request.of("private/grid.run_job", JobView.class).with("request_id", requestId).with("file", file);
+        return Request.of("private/grid.run_job", JobView.class)
+                .with("request_id", requestId)
+                .with("file", file);
     }
 
     /** Returns a ticket for uploading jobs' folders. */
@@ -40,17 +46,27 @@ public final class JobsApi {
 
     /** Opens a tunnel to a shell in a running lease, with the access rules of {@code open_ssh}. */
     public static Request<Ticket> openTerminal(long leaseId, long columns, long rows) {
-        return Request.of("private/grid.open_terminal", Ticket.class).with("lease_id", leaseId).with("columns", columns).with("rows", rows);
+        return Request.of("private/grid.open_terminal", Ticket.class)
+                .with("lease_id", leaseId)
+                .with("columns", columns)
+                .with("rows", rows);
     }
 
     /** Returns a ticket for a job's folder or outputs. */
     public static Request<Ticket> agentGetTicket(String secret, long jobId, long attempt, boolean outputs) {
-        return Request.of("public/grid.agent_get_ticket", Ticket.class).with("secret", secret).with("job_id", jobId).with("attempt", attempt).with("outputs", outputs);
+        return Request.of("public/grid.agent_get_ticket", Ticket.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("attempt", attempt)
+                .with("outputs", outputs);
     }
 
     /** Names the archive of an attempt's outputs. Optional: archive, note. */
     public static Request<JobId> agentReportOutputs(String secret, long jobId, long attempt) {
-        return Request.of("public/grid.agent_report_outputs", JobId.class).with("secret", secret).with("job_id", jobId).with("attempt", attempt);
+        return Request.of("public/grid.agent_report_outputs", JobId.class)
+                .with("secret", secret)
+                .with("job_id", jobId)
+                .with("attempt", attempt);
     }
 
     /** Lists what each cluster's jobs may use. */
@@ -60,11 +76,16 @@ public final class JobsApi {
 
     /** Opens a tunnel to an SSH server in a running lease. Optional: rank. */
     public static Request<Ticket> openSsh(long leaseId, String publicKey) {
-        return Request.of("private/grid.open_ssh", Ticket.class).with("lease_id", leaseId).with("public_key", publicKey);
+        return Request.of("private/grid.open_ssh", Ticket.class)
+                .with("lease_id", leaseId)
+                .with("public_key", publicKey);
     }
 
     /** Opens a tunnel to an SSH server in a given running job. Optional: rank. */
     public static Request<Ticket> openJobSsh(long leaseId, long jobId, String publicKey) {
-        return Request.of("private/grid.open_job_ssh", Ticket.class).with("lease_id", leaseId).with("job_id", jobId).with("public_key", publicKey);
+        return Request.of("private/grid.open_job_ssh", Ticket.class)
+                .with("lease_id", leaseId)
+                .with("job_id", jobId)
+                .with("public_key", publicKey);
     }
 }

@@ -38,7 +38,7 @@ record PlantedFault(String name, String module, String className, String code, S
     String plantIn(String source) {
         MatchResult found = pattern().matcher(source).results().findFirst().orElseThrow();
         String call = "%s(\"%s\", %s, %s)"
-                        .formatted(change.matches("\\d+") ? "scale" : "replace", name, found.group(1), change);
+                .formatted(change.matches("\\d+") ? "scale" : "replace", name, found.group(1), change);
         return source.substring(0, found.start(1)) + FaultSwitch.class.getName() + "." + call
                 + source.substring(found.end(1));
     }
