@@ -240,7 +240,7 @@ public final class LeaseBook {
             journal.release(Purpose.RENT, Held.order(bid), Math.max(0, surplusMicros));
         }
         for (Order order : bid == null ? List.of(offer) : offer.id == 0 ? List.of(bid) : List.of(bid, offer)) {
-            changedWindows.add(order.window);
+            changedWindows.add(grid.transaction.obtain(order).window);
             bought.forEach(lease -> order.leaseIds.add(lease.id));
             if (order.openNodes() == 0) {
                 end(order, OrderState.FILLED, null);
@@ -267,7 +267,7 @@ public final class LeaseBook {
     }
 
     void end(Order order, OrderState state, String reason) {
-        order.state = state;
+        grid.transaction.obtain(order).state = state;
         order.reason = reason;
         if (order.isRunning) {
             grid.cluster(order.clusterId).runningOffers.remove(order);
@@ -298,7 +298,7 @@ public final class LeaseBook {
 
     /** Frees the nodes of an offer whose window has begun, and keeps its price for them. */
     private void begin(Order offer) {
-        book.remove(offer);
+        book.remove(grid.transaction.obtain(offer));
         leases.free(grid.leases.get(offer.leaseId));
         offer.isRunning = true;
         offer.leaseId = 0;

@@ -159,7 +159,7 @@ public final class Registry {
         if (cluster == null) {
             throw GridErrors.NOT_AUTHORISED.because("no cluster has this secret; join again with a new token");
         }
-        return cluster;
+        return grid.clusters.get(cluster.id);
     }
 
     /** Adds or updates the nodes that have no fault. */
@@ -205,6 +205,7 @@ public final class Registry {
         return spec.uuids().stream()
                 .map(uuid -> grid.gpus.get(uuid.toLowerCase(Locale.ROOT)))
                 .filter(other -> other != null && other != known)
+                .map(grid.transaction::obtain)
                 .distinct()
                 .toList();
     }

@@ -18,6 +18,7 @@ import org.calx.grid.recovery.GridRecovery;
 import org.calx.grid.service.GridService;
 import org.calx.grid.service.StorageRents;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.GridTransaction.Scope;
 import org.calx.grid.state.parts.CardJournal;
 import org.calx.service.ServiceMethods;
 import org.calx.service.facts.CardPayers;
@@ -41,9 +42,12 @@ public final class GridMethods {
         ServiceMethods<Grid> methods = new ServiceMethods<>(grid.runtime, api, service::transact);
         methods.beforeEach((_, caller) -> {
             grid.actor.set(caller);
-            grid.actor.beginQuery();
+            grid.transaction.narrow(Scope.LOOKED_UP);
         });
-        methods.beforeEachCommand((_, _) -> grid.actor.beginCommand());
+        methods.beforeEachCommand((_, _) -> {
+            grid.actor.beginCommand();
+            grid.transaction.narrow(Scope.REACHED);
+        });
         GridOrphans.declare(service, api);
         new SharingMethods(service, methods).declare();
         new AgentMethods(service, methods).declare();

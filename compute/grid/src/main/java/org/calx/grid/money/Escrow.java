@@ -14,6 +14,7 @@ import org.calx.grid.money.journal.PaymentCause.Purpose;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.CloseOut;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.GridTransaction.Scope;
 import org.calx.grid.state.Lease;
 import org.calx.model.RejectReason;
 import org.calx.service.facts.PaymentLinks;
@@ -178,6 +179,7 @@ public final class Escrow {
         hasAnswers = false;
         retryAtS = grid.realS() + RETRY_S;
         return grid.transact(() -> {
+            grid.transaction.narrow(Scope.REACHED);
             payments.takeAnswers(grid.sql()).forEach(this::act);
             payments.retry(grid.sql());
             return 1;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,8 +87,12 @@ public final class Metering {
                 own -> own.reportSequence = report.sequence(), () -> cluster.reportSequence = report.sequence());
         long agentId = server.map(own -> own.agentId).orElse(cluster.id);
         grid.sql().update("INSERT INTO usage_report VALUES (?, ?, ?, ?)", agentId, report.sequence(), text, signature);
-        Map<Long, List<Lease>> successors = grid.leases.open().stream()
-                .filter(lease -> lease.use.placeId != 0)
+        Set<Long> reported = Stream.concat(
+                        report.intervals().stream().map(Interval::leaseId),
+                        report.complete().stream().map(Complete::leaseId))
+                .collect(Collectors.toSet());
+        Map<Long, List<Lease>> successors = grid.leases
+                .open(lease -> lease.use.placeId != 0 && reported.contains(lease.place()))
                 .collect(Collectors.groupingBy(Lease::place));
         Map<Long, List<Lease>> places = new LinkedHashMap<>();
         List<Applied> applied = new ArrayList<>();

@@ -1,7 +1,6 @@
 package org.calx.grid.state;
 
 import java.util.Optional;
-import org.calx.annotation.Internal;
 import org.calx.grid.state.parts.Transactions;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.method.Caller;
@@ -14,7 +13,6 @@ public final class Actor {
     private int userId;
     private Caller caller;
     private boolean isCommand;
-    private boolean isQuery;
 
     Actor(Transactions transactions, ServiceRuntime runtime) {
         this.transactions = transactions;
@@ -33,23 +31,11 @@ public final class Actor {
         userId = user;
         caller = null;
         isCommand = false;
-        isQuery = false;
     }
 
     /** Notes that the call changes the documents that it names. */
     public void beginCommand() {
         isCommand = true;
-        isQuery = false;
-    }
-
-    /** Notes that the call changes only documents that it looks up, if any. The next other transaction stores any further change. */
-    @Internal
-    public void beginQuery() {
-        isQuery = true;
-    }
-
-    boolean isQuery() {
-        return isQuery;
     }
 
     boolean isCommand() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.calx.annotation.Internal;
 import org.calx.grid.api.Instancing.Template;
 import org.calx.grid.api.Renting.Activity;
 import org.calx.grid.api.Renting.ActivityKind;
@@ -107,7 +108,6 @@ public final class Grid implements Transactions {
     public final Table<Job> jobs = new Table<>(this, "job", Job.class);
     public final Table<Deployment> deployments = new Table<>(this, "deployment", Deployment.class);
     public final Table<Auction> auctions = new Table<>(this, "auction", Auction.class);
-
     public final Table<Order> orders = new Table<>(this, "lease_order", Order.class);
     public final Table<BasisQuote> quotes = new Table<>(this, "basis_quote", BasisQuote.class);
     public final Table<Conversion> conversions = new Table<>(this, "conversion", Conversion.class);
@@ -156,9 +156,12 @@ public final class Grid implements Transactions {
             contracts,
             instances);
 
+    /** What stores the changed documents. */
+    @Internal
+    public final GridTransaction transaction;
+
     private final List<Runnable> loaders = new ArrayList<>();
     final UnitOfWork<Document> documents = UnitOfWork.ofResidents(document -> document.id);
-    final GridTransaction transaction;
     private boolean mayHaveFreed;
 
     /** @param clock real time, from which the venue's time follows */
@@ -237,13 +240,7 @@ public final class Grid implements Transactions {
 
     @Override
     public <T> T read(Supplier<T> work) {
-        if (isInTransaction()) {
-            return work.get();
-        }
-        return transact(() -> {
-            actor.beginQuery();
-            return work.get();
-        });
+        return isInTransaction() ? work.get() : transact(() -> transaction.query(work));
     }
 
     private boolean isInTransaction() {
@@ -293,9 +290,10 @@ public final class Grid implements Transactions {
             resales.clear();
             gpus.clear();
             agents.clear();
-            clusters.open().forEach(cluster -> agents.put(cluster.secretDigest, cluster));
-            clusters.open().forEach(cluster -> cluster.presentServers()
-                    .forEach(server -> agents.put(server.secretDigest, cluster)));
+            for (Cluster cluster : clusters.open()) {
+                agents.put(cluster.secretDigest, cluster);
+                cluster.presentServers().forEach(server -> agents.put(server.secretDigest, cluster));
+            }
             nodes.open().forEach(this::attach);
             leases.open().forEach(this::attach);
             jobs.open().stream()

@@ -1,6 +1,7 @@
 package org.calx.grid.state;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +9,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.calx.annotation.Internal;
 import org.calx.service.NotActiveException;
 import org.calx.service.ServiceRuntime;
 import org.calx.service.store.Transaction;
@@ -15,9 +17,13 @@ import org.calx.service.store.changes.UnitOfWork;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The open transaction. It ends by storing every document in memory that has changed, however it was reached. */
+/** The open transaction. It ends by comparing the documents in memory with their rows, and storing those that differ. */
+@Internal
 @NullMarked
-final class GridTransaction {
+public final class GridTransaction {
+    /** So few documents are quickly compared, so the scope does not count. */
+    private static final int MAX_SMALL_MARKET = 256;
+
     private final ServiceRuntime runtime;
     private final UnitOfWork<Document> documents;
     private final List<Table<?>> tables;
@@ -27,8 +33,19 @@ final class GridTransaction {
     private final Consumer<Document> onChange;
     private final List<Runnable> finishers = new ArrayList<>();
     private final Set<Document> saved = new LinkedHashSet<>();
-    private final Set<Document> lookedUp = new LinkedHashSet<>();
+    private Reached reached = new Reached();
+    private Scope scope = Scope.ALL;
     private @Nullable Transaction transaction;
+
+    /** What a transaction compares. A change outside its scope is stored late, by the next one that compares all. */
+    public enum Scope {
+        /** All documents in memory, since timed work picks its documents before it begins. */
+        ALL,
+        /** Those that it has {@linkplain Reached reached} from the tables. */
+        REACHED,
+        /** Those that it has asked a table for. A query's scans and links only read. */
+        LOOKED_UP
+    }
 
     /**
      * Starts without a transaction.
@@ -60,6 +77,7 @@ final class GridTransaction {
                 transaction = current;
                 T result = work.get();
                 finishers.forEach(Runnable::run);
+                assert outsideScope().isEmpty() : "changed outside the scope " + scope + ": " + outsideScope();
                 changed().forEach(this::save);
                 ownership.beforeCommit(saved).forEach(this::flush);
                 return result;
@@ -77,17 +95,49 @@ final class GridTransaction {
         }
     }
 
-    /** A query compares only what it has looked up, so that its cost does not grow with the market. */
-    private List<Document> changed() {
-        return actor.isQuery() ? lookedUp.stream().filter(documents::isChanged).toList() : documents.changed();
+    /** Says that the open transaction has no document yet, so that its cost need not grow with the market. */
+    public void narrow(Scope newScope) {
+        scope = newScope;
     }
 
-    /** Returns a document that a table hands out. */
-    <T extends Document> T obtain(T document) {
-        if (actor.isQuery()) {
-            lookedUp.add(document);
+    <T> T query(Supplier<T> work) {
+        narrow(Scope.LOOKED_UP);
+        return work.get();
+    }
+
+    private Collection<Document> changed() {
+        boolean comparesAll = scope == Scope.ALL || documents.size() <= MAX_SMALL_MARKET;
+        return comparesAll ? documents.changed() : reached.changed(documents::isChanged);
+    }
+
+    /** Returns the changed documents that a large market would store late. With assertions on, one of them fails any test. */
+    private List<String> outsideScope() {
+        if (scope == Scope.ALL) {
+            return List.of();
+        }
+        Set<Document> within = reached.changed(documents::isChanged);
+        return documents.changed().stream()
+                .filter(document -> !within.contains(document))
+                .map(document -> document.getClass().getSimpleName() + " " + document.id)
+                .toList();
+    }
+
+    /** Returns a document that a table, or another index of documents, hands out. */
+    public <T extends Document> T obtain(T document) {
+        if (scope == Scope.REACHED) {
+            reached.addWithLinks(document);
+        } else if (isOpen()) {
+            reached.add(document);
         }
         return document;
+    }
+
+    /** Returns a table's open documents. */
+    <T extends Document> Collection<T> scan(Collection<T> open) {
+        if (scope == Scope.REACHED) {
+            reached.addScan(open);
+        }
+        return open;
     }
 
     private void end() {
@@ -95,7 +145,8 @@ final class GridTransaction {
         ownership.afterTransaction();
         tables.forEach(table -> table.evictClosed(saved));
         saved.clear();
-        lookedUp.clear();
+        reached = new Reached();
+        scope = Scope.ALL;
         transaction = null;
     }
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.calx.annotation.Internal;
 import org.calx.grid.api.GridErrors;
@@ -49,7 +50,14 @@ public final class Table<T extends Document> {
     /** The open documents, oldest first. Documents that close leave it when the transaction ends. */
     public Collection<T> open() {
         arrivals.stream().filter(Document::isOpen).forEach(this::keep);
-        return open.values();
+        return grid.transaction.scan(open.values());
+    }
+
+    /** The open documents that match. A transaction then need not compare the others. */
+    @Internal
+    public Stream<T> open(Predicate<T> matches) {
+        arrivals.stream().filter(Document::isOpen).forEach(this::keep);
+        return open.values().stream().filter(matches).map(grid.transaction::obtain);
     }
 
     /** Whether it has any document, open or not. Needs no transaction. */
@@ -173,6 +181,26 @@ public final class Table<T extends Document> {
     /** Has an open document stored again as it is in memory. Internal: not a supported API. */
     public void overwrite(long id) {
         Optional.ofNullable(open.get(id)).ifPresent(this::store);
+    }
+
+    /**
+     * Stores all changed documents, in a transaction of its own.
+     *
+     * @deprecated a transaction stores what it has changed
+     */
+    @Deprecated
+    public void saveUnmarked() {
+        grid.transact(() -> null);
+    }
+
+    /**
+     * Returns nothing.
+     *
+     * @deprecated changes need no mark
+     */
+    @Deprecated
+    public Optional<String> lastUnmarkedChange() {
+        return Optional.empty();
     }
 
     /** Writes a document now if it has changed, so that the commit reacts only to later changes. */

@@ -20,7 +20,9 @@ import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.service.GridService;
 import org.calx.grid.state.Amounts;
 import org.calx.grid.state.Grid;
+import org.calx.grid.state.GridTransaction.Scope;
 import org.calx.grid.state.Lease;
+import org.calx.grid.state.Node;
 import org.calx.service.method.ApiJson;
 import org.calx.service.method.Caller;
 import org.calx.service.money.journal.JournalApi;
@@ -118,6 +120,28 @@ class LeaseAuditTest {
 
             assertThat(ApiJson.MAPPER.writeValueAsString(lease())).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void aLargeMarketStoresWhatACallHasReachedThroughLinks() {
+        market.cluster(SELLER, 400, "2.00", 0);
+        grid().transact(() -> {
+            grid().transaction.narrow(Scope.REACHED);
+            Node node = lease().placements.getFirst().node;
+            return node.failedStartS = 7;
+        });
+
+        market.restart();
+
+        assertThat(lease().placements.getFirst().node.failedStartS).isEqualTo(7);
+    }
+
+    @Test
+    void aChangeThatALargeMarketWouldStoreLateFailsATest() {
+        Lease lease = lease();
+        assertThatThrownBy(() -> grid().read(() -> lease.greenWh = 1))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("Lease " + leaseId);
     }
 
     @Test

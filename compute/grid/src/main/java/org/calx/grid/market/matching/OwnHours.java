@@ -168,8 +168,8 @@ public record OwnHours(Grid grid, int accountId, int userId, Tier tier) {
 
     /** The nodes on which the user may use hours of a model at a time. */
     public Stream<Node> nodes(String model, long atS) {
-        return grid.leases.open().stream()
-                .filter(lease -> mayUse(lease) && lease.model.equals(model))
+        return grid.leases
+                .open(lease -> mayUse(lease) && lease.model.equals(model))
                 .flatMap(lease -> lease.during(atS, atS + 1).stream())
                 .map(placement -> placement.node)
                 .filter(Objects::nonNull)

@@ -1,14 +1,13 @@
 package org.calx.service.store.changes;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToLongFunction;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.service.store.EntityTable;
 import org.calx.service.store.Transaction;
 import org.jspecify.annotations.NullMarked;
@@ -96,6 +95,11 @@ public final class UnitOfWork<E> {
         return tracked(entity).isStoredAs(row.body());
     }
 
+    /** Returns the number of tracked entities. */
+    public int size() {
+        return entities.size();
+    }
+
     /** Stops tracking an entity. */
     public void remove(E entity) {
         entities.remove(keyOf(entity));
@@ -116,14 +120,6 @@ public final class UnitOfWork<E> {
 
     private Key keyOf(E entity) {
         return new Key(entity.getClass(), id.applyAsLong(entity));
-    }
-
-    private static byte[] digest(String body) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(body.getBytes(StandardCharsets.UTF_8));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     private final class Tracked<T> {
@@ -150,7 +146,7 @@ public final class UnitOfWork<E> {
         }
 
         boolean isStoredAs(String body) {
-            return Arrays.equals(rowDigest, digest(body));
+            return Arrays.equals(rowDigest, Hashes.sha256(body.getBytes(StandardCharsets.UTF_8)));
         }
 
         void save(Transaction sql) {
@@ -160,7 +156,7 @@ public final class UnitOfWork<E> {
         }
 
         void noteStored(String body) {
-            rowDigest = digest(body);
+            rowDigest = Hashes.sha256(body.getBytes(StandardCharsets.UTF_8));
             takeSnapshot();
         }
 
