@@ -99,6 +99,12 @@ public final class Table<T extends Document> {
         return closed != null && grid.documents.isChanged(closed) ? closed : null;
     }
 
+    /** An open document for reading only, which a transaction need not compare; otherwise null. */
+    @Internal
+    public T peek(long id) {
+        return open.get(id);
+    }
+
     /** A document, open or not. A closed one is read anew by each transaction, and only that one stores its changes. */
     public Optional<T> find(long id) {
         return Optional.ofNullable(grid.documents.find(type, id))

@@ -27,7 +27,7 @@ public record Customers(ServiceRuntime runtime, Table<Account> accounts) {
 
     /** Whether an account may make new sales: it is not restricted, frozen, closed or withdrawn as a provider, and owes no refund. */
     public boolean maySell(int accountId) {
-        Account account = accounts.get(accountId);
+        Account account = accounts.peek(accountId);
         return (account == null || account.owedMicros == 0 && account.admission != Admission.WITHDRAWN)
                 && isActive(accountId);
     }
