@@ -115,7 +115,7 @@ record Declaration(VenueOptions venue, OperatorClient operator, int accountId) {
         if (isDeclared()) {
             return Optional.empty();
         }
-        DefaultPreview grid = preview("grid", 0);
+        DefaultPreview grid = preview("grid", preview("finance", 0).costMicros());
         DefaultPreview finance = preview("finance", grid.closesOut() ? grid.costMicros() : 0);
         boolean endsContracts = grid.closesOut() || finance.closesOut();
         return Optional.of(Stream.concat(endsContracts ? grid.steps().stream() : Stream.of(), finance.steps().stream())

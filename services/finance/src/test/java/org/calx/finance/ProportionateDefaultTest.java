@@ -17,6 +17,9 @@ import org.calx.finance.api.Lending.LoanView;
 import org.calx.finance.api.Lending.TitleView;
 import org.calx.finance.claims.standing.ClaimsApi.DefaultStage;
 import org.calx.finance.claims.standing.ClaimsApi.DefaultView;
+import org.calx.finance.credit.Facility;
+import org.calx.finance.credit.Servicing;
+import org.calx.finance.service.FinanceService;
 import org.calx.model.Currency;
 import org.calx.model.Fixing;
 import org.calx.model.FixingStatus;
@@ -190,6 +193,95 @@ class ProportionateDefaultTest extends VenueTestBase {
         assertThat(venue.loan(1).state()).isEqualTo(LoanState.REPAID);
         assertThat(venue.loan(2).state()).isEqualTo(LoanState.ACTIVE);
         assertThat(titles(BORROWER)).hasSize(4);
+    }
+
+    /** Release 5d0826ff stored no such term. */
+    private void signUnderTheLastRelease(long loanId) {
+        ((FinanceService) venue.finance.service).transact(books -> books.get(Facility.class, loanId).mayStand = false);
+    }
+
+    @Test
+    void aLoanOfTheLastReleaseStillFallsDueAndTakesOnlyWhatCashLeavesUnpaid() {
+        signUnderTheLastRelease(venue.lend("'gpus': 32, 'commitment': 400000, 'rate': 0"));
+        loseOnTheHedge(400_000);
+        assertThat(preview("finance", 0).get("steps").toString()).contains("make loan 1 due");
+
+        declare();
+
+        assertThat(venue.gain(LENDER)).isBetween(BigDecimal.valueOf(-13_860), BigDecimal.ZERO);
+        assertThat(venue.loan(1).state()).isEqualTo(LoanState.DEFAULTED);
+
+        venue.act(
+                INVESTOR,
+                "bid",
+                "'id': 1, 'amount': " + venue.loan(1).auction().orElseThrow().minBid());
+        venue.pass(Duration.ofDays(7));
+
+        assertThat(venue.gain(LENDER)).isZero();
+        assertThat(titles(BORROWER)).hasSize(3);
+    }
+
+    @Test
+    void itsLenderCanLetItStand() {
+        signUnderTheLastRelease(venue.lend("'gpus': 32, 'commitment': 400000"));
+        loseOnTheHedge(400_000);
+        minutes(1);
+        venue.act(LENDER, "waive", "'id': 1");
+        assertThat(preview("finance", 0).get("steps")).isEmpty();
+
+        declare();
+
+        assertThat(stage()).isEqualTo(DefaultStage.ENDED);
+        assertThat(venue.loan(1).state()).isEqualTo(LoanState.ACTIVE);
+    }
+
+    @Test
+    void thePreviewShowsThatADueLoanTakesTheCashForAContractsCall() {
+        letTwoNodes();
+        signUnderTheLastRelease(venue.lend("'gpus': 32, 'commitment': 400000"));
+        loseOnTheHedge(400_000);
+        JsonNode grid = preview("grid", preview("finance", 0).get("cost_micros").asLong());
+
+        declare();
+
+        assertThat(contract().at("/months/11/price").decimalValue()).isEqualByComparingTo("3.50");
+        assertThat(grid.get("closes_out").asBoolean()).isTrue();
+    }
+
+    @Test
+    void thePreviewShowsTheCloseOutThatADueLoansShortfallCauses() {
+        signUnderTheLastRelease(venue.lend("'gpus': 8, 'commitment': 200000"));
+        venue.lend("'gpus': 24, 'commitment': 100000");
+        venue.drain(BORROWER, 0);
+        JsonNode preview = preview("finance", 0);
+
+        declare();
+
+        assertThat(venue.loan(2).state()).isEqualTo(LoanState.DEFAULTED);
+        assertThat(preview.get("closes_out").asBoolean()).isTrue();
+        assertThat(preview.get("steps").toString()).contains("make loan 2 due");
+    }
+
+    @Test
+    void aBidThatIsHeldAfterItsRoundDoesNotBuyTheNextSmallerLot() {
+        venue.lend("'gpus': 32, 'commitment': 200000, 'rate': 0, 'grace_days': 0, 'reserve_months': 0");
+        venue.drain(BORROWER, 0);
+        venue.months(1);
+        venue.done(venue.operator.deposit(BORROWER, Currency.USD, 190_000 * Currency.MICROS));
+        minutes(2);
+        assertThat(venue.loan(1).gpus()).isEqualTo(16);
+
+        venue.send(INVESTOR, "bid", "'id': 1, 'amount': 300000");
+        venue.skip(Duration.ofDays(7));
+        ((FinanceService) venue.finance.service).transact(books -> {
+            new Servicing(books).advance();
+            return null;
+        });
+        venue.work();
+
+        assertThat(venue.loan(1).gpus()).isEqualTo(8);
+        assertThat(venue.loan(1).auction().orElseThrow().bestBid()).isEmpty();
+        assertThat(venue.gain(INVESTOR)).isZero();
     }
 
     @Test

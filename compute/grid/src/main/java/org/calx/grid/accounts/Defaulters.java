@@ -70,7 +70,7 @@ public final class Defaulters {
             account.closeOut.isStanding = true;
             account.closeOut.counterparties.addAll(accountReports.counterparties(account.accountId));
         }
-        if (account.closeOut.isStanding && !canStand(account.accountId)) {
+        if (account.closeOut.isStanding && !canStand(account.accountId, 0)) {
             account.closeOut.endStanding();
         }
         escrow.fileClaims(account);
@@ -80,11 +80,12 @@ public final class Defaulters {
         }
     }
 
-    /** Whether the account's cash repays the clearing house, and then meets its margin and its contracts' calls. */
-    private boolean canStand(int accountId) {
+    /** Whether the account's cash repays the clearing house and other debts, and then meets its margin and its contracts' calls. */
+    private boolean canStand(int accountId, long debtsMicros) {
         DefaulterFunds funds = new DefaulterFunds(grid.runtime.venue(), accountId);
         return funds.coversClearing()
-                && contracts.closeOuts().calledMicros(accountId) <= funds.cashMicros(grid.settings.currency());
+                && contracts.closeOuts().calledMicros(accountId)
+                        <= Math.max(0, funds.cashMicros(grid.settings.currency()) - debtsMicros);
     }
 
     /** Returns whether the contracts are settled. */
@@ -100,12 +101,13 @@ public final class Defaulters {
     }
 
     /** Says whether a declaration would close the account out here, and what a close-out would end. */
-    public DefaultPreview preview(int accountId) {
+    public DefaultPreview preview(int accountId, long debtsMicros) {
         List<String> steps = new ArrayList<>(contracts.closeOuts().describe(accountId));
         if (grid.accounts.get(accountId) instanceof Account account) {
             account.leases.stream().filter(this::isReleased).forEach(lease -> steps.add("release lease " + lease.id));
         }
-        return new DefaultPreview(!canStand(accountId), contracts.closeOuts().costMicros(accountId), steps);
+        return new DefaultPreview(
+                !canStand(accountId, debtsMicros), contracts.closeOuts().costMicros(accountId), steps);
     }
 
     private boolean isReleased(Lease lease) {

@@ -53,7 +53,9 @@ record LeaseSync(GridService service, ServiceMethods<Grid> methods) {
                 (_, asked) -> grid.accounts.get(asked.accountId()) instanceof Account account
                         && account.closeOut != null
                         && account.closeOut.isDone);
-        api.unlistedMethod(DefaultPreview.spec("grid"), (_, asked) -> service.defaulters.preview(asked.accountId()));
+        api.unlistedMethod(
+                DefaultPreview.spec("grid"),
+                (_, asked) -> service.defaulters.preview(asked.accountId(), asked.costMicros()));
         shareFacts(api, facts);
     }
 

@@ -174,6 +174,24 @@ class RebuiltBillsTest {
         assertThat(number("SELECT COUNT(*) FROM calx_entry")).isEqualTo(entries);
     }
 
+    @Test
+    void cashThatTheJournalHoldsForAnEndedLeaseGoesBackToItsOwner() {
+        market.rent(ALICE, Market.h100(8, 1, Tier.STANDARD));
+        update(
+                "UPDATE lease SET is_open = FALSE, body = replace(body, '\"held_micros\":19040000', '\"held_micros\":0')");
+        update("UPDATE lease SET body = replace(body, '\"state\":\"running\"', '\"state\":\"settled\"')");
+        market.restart();
+        assertThat(market.grid.audit()).hasSize(1);
+        assertThat(item().path("book").asString()).contains("adjustment");
+
+        decide("book");
+        market.grid.audit();
+        decide("book");
+
+        assertThat(market.grid.audit()).isEmpty();
+        assertThat(market.gain(ALICE)).isZero();
+    }
+
     private void rentAnHour() {
         market.rent(ALICE, Market.h100(8, 1, Tier.STANDARD));
         market.settle();

@@ -14,7 +14,8 @@ public record DefaultPreview(
         @Field("Whether this service would close its deals out.")
         boolean closesOut,
 
-        @Field("The damages that a close-out here would cost, less the deposits that it would free.")
+        @Field(
+                "The compute market: a close-out's damages, less the deposits that it frees. Finance: the debts that cash would pay.")
         long costMicros,
 
         @Field(
@@ -39,6 +40,6 @@ public record DefaultPreview(
     public record Query(
             @Field("The account.") int accountId,
 
-            @Field("The cost of a close-out in another service.")
+            @Field("The cost that the other service has answered.")
             long costMicros) {}
 }

@@ -46,19 +46,25 @@ public record Coverage(Books books, DefaultCase open) {
         Creditors creditors = new Creditors(books, draft);
         creditors.refresh();
         Coverage coverage = new Coverage(books, draft);
-        boolean closesOut = !coverage.isCovered(query.costMicros());
         Foreclosure foreclosure = new Foreclosure(books);
+        List<Facility> called = creditors.loans().stream()
+                .filter(loan -> foreclosure.fallsDue(loan, false))
+                .toList();
+        long costMicros = query.costMicros()
+                + called.stream().mapToLong(foreclosure::uncoveredMicros).sum();
+        boolean closesOut = !coverage.isCovered(costMicros);
         List<String> steps = new ArrayList<>();
         for (Facility loan : creditors.loans()) {
             if (foreclosure.fallsDue(loan, closesOut)) {
                 steps.add(foreclosure.describeCall(loan));
             }
         }
-        long lackingMicros = coverage.lackingMicros() + query.costMicros();
+        long lackingMicros = coverage.lackingMicros() + costMicros;
         if (lackingMicros > 0) {
             steps.add("auction unpledged nodes, and redeem fund units, until they have raised %s %s"
                     .formatted(Money.decimal(lackingMicros), books.settings.currency()));
         }
-        return new DefaultPreview(closesOut, 0, steps);
+        long calledMicros = called.stream().mapToLong(Foreclosure::calledMicros).sum();
+        return new DefaultPreview(closesOut, creditors.secondRankMicros() + calledMicros, steps);
     }
 }

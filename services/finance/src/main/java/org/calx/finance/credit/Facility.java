@@ -43,6 +43,10 @@ public final class Facility extends Document {
     /** Whether a declared default can make it due, and what its auction leaves unpaid is a claim in that. Loans of earlier releases have no such term. */
     public boolean hasCrossDefault;
 
+    /** Whether it can outlast a declared default. Earlier releases promised their lenders that any declaration makes the loan due. */
+    @Internal
+    public boolean mayStand;
+
     /** Whether its titles are sold, and the rest of the debt waits in the borrower's declared default. */
     public boolean isCollateralSold;
 

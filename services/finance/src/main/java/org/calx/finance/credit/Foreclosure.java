@@ -51,14 +51,21 @@ public record Foreclosure(Books books) {
         Books.require(bidder != loan.accountId, "the borrower cannot bid, but may still repay");
         Books.require(
                 micros >= loan.nextBidMicros(), "the lowest possible bid is " + Money.decimal(loan.nextBidMicros()));
-        books.cash.request(Purpose.BID, loan.id, bidder, micros, 0);
+        books.cash.request(Purpose.BID, loan.id, bidder, micros, lotValueMicros(loan));
         return loan.id;
+    }
+
+    /** A bid carries this, because the next round may have begun with another lot by the time that its cash is held. */
+    private static long lotValueMicros(Facility loan) {
+        return loan.lot == null ? 0 : loan.lot.valueMicros();
     }
 
     /** A higher bid releases the one before. */
     public void onBid(Cash.Held held) {
         Facility loan = books.get(Facility.class, held.documentId());
-        if (loan.isAtAuction() && held.pot().micros() >= loan.nextBidMicros()) {
+        if (loan.isAtAuction()
+                && held.units() == lotValueMicros(loan)
+                && held.pot().micros() >= loan.nextBidMicros()) {
             books.postReturn(loan, loan.bid, loan.bidder);
             loan.bidder = held.accountId();
             books.postDeposit(loan, held, loan.bid);
@@ -158,19 +165,25 @@ public record Foreclosure(Books books) {
         }
     }
 
-    /** Whether a declared default makes a loan due: in a close-out, or if it breaches a covenant. */
+    /** Whether a declared default makes a loan due: in a close-out, if its terms say so, or if it breaches a covenant. */
     @Internal
     public boolean fallsDue(Facility loan, boolean isClosingOut) {
         return loan.state == LoanState.ACTIVE
                 && loan.hasCrossDefault
                 && !loan.securesContract()
-                && (isClosingOut || loan.checks.stream().anyMatch(Facility.Check::isBreached));
+                && (isClosingOut || !loan.mayStand || loan.checks.stream().anyMatch(Facility.Check::isBreached));
+    }
+
+    /** What would be left to pay if a loan fell due. */
+    @Internal
+    public static long calledMicros(Facility loan) {
+        return Math.max(0, loan.owedMicros() - loan.keptMicros());
     }
 
     /** Says what making a loan due would sell at most. */
     @Internal
     public String describeCall(Facility loan) {
-        long debtMicros = Math.max(0, loan.owedMicros() - loan.keptMicros());
+        long debtMicros = calledMicros(loan);
         Lot lot = pledged(loan, debtMicros).covering(debtMicros, 0);
         return "make loan %d due, and for its %s auction up to %d of its %d GPUs, at a minimum bid of %s"
                 .formatted(
@@ -179,6 +192,13 @@ public record Foreclosure(Books books) {
                         lot.titles(books).stream().mapToInt(Title::gpus).sum(),
                         loan.gpus,
                         Money.estimate((double) lot.minimumMicros(0) / Currency.MICROS));
+    }
+
+    /** What the minimum bid for all its titles would leave unpaid if a loan fell due. */
+    @Internal
+    public long uncoveredMicros(Facility loan) {
+        long debtMicros = calledMicros(loan);
+        return Math.max(0, debtMicros - pledged(loan, debtMicros).minimumMicros(0));
     }
 
     /** What an account's free titles should raise: half their value, or nothing once a round for some of them has had no bid. */

@@ -18,6 +18,7 @@ import org.calx.finance.api.Lending.LoanTerms;
 import org.calx.finance.api.Lending.LoanView;
 import org.calx.finance.api.Lending.Ratio;
 import org.calx.finance.api.Lending.RequestLoan;
+import org.calx.finance.claims.standing.DefaultCase;
 import org.calx.finance.claims.standing.Standing;
 import org.calx.finance.delivery.Deliveries;
 import org.calx.finance.money.FinanceEntryType;
@@ -64,6 +65,7 @@ public record Loans(Books books) {
         loan.nameProduct(books);
         new Valuation(books, loan).nameTradedProducts();
         loan.hasCrossDefault = true;
+        loan.mayStand = true;
         loan.counterparty = request.lender().orElse(0);
         terms.covenants().forEach(_ -> loan.checks.add(new Facility.Check()));
         books.addLimited(loan, borrower);
@@ -188,12 +190,14 @@ public record Loans(Books books) {
         }
     }
 
-    /** The lender excuses all breaches until the next monthly test. */
+    /** The lender excuses all breaches until the next monthly test. Without one, in the borrower's default, it agrees that the loan may stand. */
     public long waive(int lender, long id) {
         Facility loan = books.get(Facility.class, id, each -> each.counterparty == lender);
         Books.require(loan.state == LoanState.ACTIVE, "it is not active");
         Books.require(loan.poolId == 0, "it belongs to a pool's investors");
         books.cash.requireActive(lender, "the");
+        boolean hasBreach = loan.checks.stream().anyMatch(Facility.Check::isBreached);
+        loan.mayStand |= !hasBreach && DefaultCase.of(books, loan.accountId).isPresent();
         Covenants.waiveBreaches(loan);
         return id;
     }
