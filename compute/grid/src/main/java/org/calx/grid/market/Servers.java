@@ -108,7 +108,7 @@ public record Servers(Grid grid) {
             throw GridErrors.LIMIT_REACHED.because("a cluster has at most " + Clustering.MAX_SERVERS + " servers");
         }
         Server server = new Server();
-        server.agentId = cluster.id + (cluster.servers.size() + 1L << Integer.SIZE);
+        server.agentId = Server.nextAgentId(cluster);
         server.secretDigest = digest;
         server.publicKey = credentials.publicKey;
         cluster.servers.add(server);

@@ -11,6 +11,9 @@ import org.calx.grid.protocol.internal.Clustering;
 /** The agent of one node, in a cluster whose nodes each have their own. It is stored with its cluster. */
 @Internal
 public final class Server {
+    /** After a restore, a cluster's number is a count of hundredths of a second since 2020. */
+    private static final int CLUSTER_BITS = 41;
+
     /** Its cluster's number, with its place among that one's servers in the high bits. So no cluster has it. */
     public long agentId;
 
@@ -44,9 +47,14 @@ public final class Server {
         return slots.stream().map(Slot::node).distinct().sorted().toList();
     }
 
+    /** Returns the agent's number for the next server that joins a cluster. */
+    public static long nextAgentId(Cluster cluster) {
+        return cluster.id + (cluster.servers.size() + 1L << CLUSTER_BITS);
+    }
+
     /** The cluster of an agent, which is a server or the cluster's only one. */
     public static long clusterOf(long agentId) {
-        return (int) agentId;
+        return agentId % (1L << CLUSTER_BITS);
     }
 
     /** The name of its node. */

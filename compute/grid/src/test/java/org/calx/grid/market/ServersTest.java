@@ -12,6 +12,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.calx.api.client.SigningKey;
 import org.calx.grid.MarketTestBase;
@@ -28,7 +29,10 @@ import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Usage;
 import org.calx.grid.protocol.Work;
 import org.calx.grid.protocol.internal.Clustering;
+import org.calx.grid.service.GridService;
 import org.calx.grid.state.Digests;
+import org.calx.grid.state.Grid;
+import org.calx.model.internal.GapRules;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -101,6 +105,12 @@ class ServersTest extends MarketTestBase {
 
     @BeforeEach
     void joinTwo() {
+        // Numbers are as large as after a restore.
+        Grid grid = ((GridService) market.grid.service).grid;
+        grid.transact(() -> {
+            grid.sql().skipNumbersThrough(GapRules.lastDealNumber(TimeUnit.SECONDS.toNanos(market.nowS)));
+            return null;
+        });
         token = token(SELLER);
         first = new Server(1, token, "pod");
         second = new Server(2, token, "pod");
