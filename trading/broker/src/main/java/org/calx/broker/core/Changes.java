@@ -99,6 +99,7 @@ final class Changes {
                 route.stresses.keySet().retainAll(route.series.keySet());
             }
             case VenueNews.Composed composed -> route.parts.putAll(composed.parts());
+            case VenueNews.BaseTicks ticks -> route.baseTickMicros.putAll(ticks.micros());
             case VenueNews.Rejected rejected ->
                 route.live.stream()
                         .filter(child -> child.order.id() == rejected.childId())

@@ -125,7 +125,12 @@ final class Market {
         return count == 0 ? 0 : (values[(count - 1) / 2] + values[count / 2]) / 2;
     }
 
-    long tickValueMicros() {
-        return instrument().tickMicros() * instrument().unitsPerLot();
+    /** What a base tick is worth for one lot. */
+    long baseTickValueMicros() {
+        long tickMicros = listings.stream()
+                .mapToLong(
+                        listing -> series == null ? 0 : listing.route.baseTickMicros.getOrDefault(series.product(), 0L))
+                .reduce(instrument().tickMicros(), Math::max);
+        return tickMicros * instrument().unitsPerLot();
     }
 }

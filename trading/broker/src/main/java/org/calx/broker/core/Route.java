@@ -46,6 +46,9 @@ final class Route {
     final Map<String, String> unlisted = new TreeMap<>();
     final Map<String, VenueNews.Stress> stresses = new TreeMap<>();
     final Map<String, List<VenueNews.Part>> parts = new TreeMap<>();
+    /** By product. */
+    final Map<String, Long> baseTickMicros = new TreeMap<>();
+
     /** The broker's own account. */
     final VenueAccount main = new VenueAccount("");
 

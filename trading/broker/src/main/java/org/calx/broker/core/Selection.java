@@ -131,7 +131,7 @@ final class Selection {
 
     private long missCostMicros(Listing listing) {
         long given = parent.parameters.missCostMicros();
-        long miss = given > 0 ? given : 2 * parent.market.tickValueMicros();
+        long miss = given > 0 ? given : 2 * parent.market.baseTickValueMicros();
         return Amounts.floor(miss, Amounts.MILLION - listing.fillRatePpm, Amounts.MILLION);
     }
 

@@ -13,6 +13,9 @@ public sealed interface VenueNews {
     /** The parts of spreads, quarters and years, by symbol. It precedes their {@link Listed}. */
     record Composed(Map<String, List<Part>> parts) implements VenueNews {}
 
+    /** The tick that settings count, by product; 0 if it is the tick itself. */
+    record BaseTicks(Map<String, Long> micros) implements VenueNews {}
+
     /** What the buyer of one lot gets of another instrument. Only a spread's second leg has negative lots. */
     record Part(String symbol, long lots) {}
 

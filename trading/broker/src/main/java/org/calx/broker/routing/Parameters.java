@@ -17,7 +17,7 @@ import org.calx.model.Decimals;
 /**
  * An order's checked parameters. Amounts are per lot, in the instrument's currency.
  *
- * @param missCostMicros what a missed fill costs, or 0 for two ticks
+ * @param missCostMicros what a missed fill costs, or 0 for two base ticks
  * @param penaltyMicros what a lot left at the deadline costs, or 0 for two spreads
  * @param impact null unless the strategy uses it
  * @param allowed the substitutes that the client consents to

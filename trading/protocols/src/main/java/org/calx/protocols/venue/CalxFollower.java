@@ -194,6 +194,7 @@ final class CalxFollower {
     private void report(Findings found, List<VenueNews.Row> log, Consumer<VenueNews> listener) {
         List<Series> changed = new ArrayList<>();
         Map<String, List<VenueNews.Part>> parts = new TreeMap<>();
+        Map<String, Long> baseTickMicros = new TreeMap<>();
         Set<String> wanted = new HashSet<>();
         found.live.forEach(
                 row -> RpcRows.series(row).filter(this::isWanted).ifPresent(series -> wanted.add(series.name())));
@@ -205,6 +206,7 @@ final class CalxFollower {
                     .ifPresent(series -> {
                         rows.list(row);
                         changed.add(series);
+                        baseTickMicros.put(series.product(), row.baseTickMicros());
                         if (!RpcRows.isMonth(row)) {
                             parts.put(
                                     series.name(),
@@ -214,6 +216,7 @@ final class CalxFollower {
                     });
         }
         if (!changed.isEmpty()) {
+            listener.accept(new VenueNews.BaseTicks(baseTickMicros));
             listener.accept(new VenueNews.Composed(parts));
             listener.accept(new VenueNews.Listed(changed));
         }
