@@ -54,6 +54,12 @@ public interface ListedInstrument {
         return 0;
     }
 
+    /** The ticks in a base tick. */
+    @Internal
+    default long baseTicks() {
+        return Math.max(1, baseTickMicros() / tickMicros());
+    }
+
     /** The time in years that Black-76 takes, if the venue states one other than the time to expiry. */
     @Internal
     default OptionalDouble varianceYears() {

@@ -52,8 +52,7 @@ public final class ListedMonths {
         Map<Integer, Anchor> anchors = new HashMap<>();
         for (ListedInstrument each : listed) {
             if (!each.isOption()) {
-                long baseTicks = Math.max(1, each.baseTickMicros() / each.tickMicros());
-                anchors.put(each.id(), new Anchor(0, Anchor.NONE.cashLots(), 0, each.fixedMicros(), baseTicks));
+                anchors.put(each.id(), new Anchor(0, Anchor.NONE.cashLots(), 0, each.fixedMicros(), each.baseTicks()));
             }
         }
         return new AnchoredMonths(months, anchors);

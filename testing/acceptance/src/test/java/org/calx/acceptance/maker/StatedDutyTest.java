@@ -23,6 +23,8 @@ import org.calx.maker.Picture.Option;
 import org.calx.maker.port.DutyPort;
 import org.calx.maker.port.Tap;
 import org.calx.model.MakerDuty;
+import org.calx.model.OperatorCommand;
+import org.calx.model.ProductParameters;
 import org.calx.model.Side;
 import org.calx.testkit.gateway.GatewayVenue;
 import org.calx.view.Detail;
@@ -80,6 +82,10 @@ class StatedDutyTest {
 
     private void begin(Speech speech, Map<String, MakerDuty> duties) throws IOException {
         counter = new PortCounter(speech, folder);
+        begin(duties);
+    }
+
+    private void begin(Map<String, MakerDuty> duties) throws IOException {
         port = new DutyPort(counter.door.open(PortCounter.PRODUCTS, Tap.NONE), duties);
         maker = new Maker(SETTINGS, List.of(), port, new Pace(HOUR_NS, HOUR_NS), DecisionLog.NONE, _ -> {});
         until(() -> port.isReady() && maker.isAtWork());
@@ -217,6 +223,21 @@ class StatedDutyTest {
         DutyDay judged = judged(venue);
         assertThat(List.of(judged.requests(), judged.answers())).containsExactly(1, 1);
         assertThat(judged.series()).extracting(SeriesCount::isQuoted).containsExactly(true, false);
+    }
+
+    @Test
+    void theSpreadOfADutyCountsBaseTicks() throws IOException {
+        long baseTicks = 10;
+        counter = new PortCounter(Speech.JSON_RPC, folder);
+        long settlementTicks = baseTicks * ProductParameters.SETTLEMENT_SPREAD_BASE_TICKS;
+        counter.gateway.done(counter.gateway.operator.order(new OperatorCommand.SetProductParameters(
+                new ProductParameters(1, 0, 0, 0, 500, 10, 500, 1_000, 0, settlementTicks, 10, HOUR_NS))));
+        counter.gateway.awaitGateway();
+        begin(Map.of("H100", duty(MakerDuty.WHOLE_BPS)));
+        pass(2);
+
+        assertThat(spreadTicks()).isGreaterThan(4).isLessThanOrEqualTo(4 * baseTicks);
+        assertThat(day().series().getFirst().isQuoted()).isTrue();
     }
 
     private static DutyDay judged(GatewayVenue venue) {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.calx.maker.OwedQuotes;
 import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
+import org.calx.maker.Picture.Owed;
 import org.calx.model.MakerDuty;
 import org.calx.model.Side;
 import org.calx.view.duty.DutyCount;
@@ -134,7 +135,11 @@ public final class DutyPort extends ForwardingPort {
                         product, _ -> new StatedDay(duty, product, picture.businessDay(), port))
                 .choose(picture.months(), nowNs));
         look();
-        return OwedQuotes.within(picture, owed.take(days.values(), this::isRequested));
+        Map<Integer, Owed> quotes = owed.take(days.values(), this::isRequested);
+        // The file's spread counts base ticks, as a venue's does.
+        quotes.replaceAll((id, quote) ->
+                new Owed(quote.lots(), quote.spreadTicks() * port.instrument(id).baseTicks(), quote.spreadBps()));
+        return OwedQuotes.within(picture, quotes);
     }
 
     private boolean isRequested(int instrumentId) {

@@ -76,9 +76,9 @@ final class StatedDay extends DutyCount<StatedDay.Series> {
             }
             Quote bid = port.quoted(instrumentId(), Side.BUY);
             Quote ask = port.quoted(instrumentId(), Side.SELL);
-            boolean isThere = port.isReady()
-                    && Math.min(bid.lots(), ask.lots()) >= terms.minimumLots()
-                    && DutyRules.isNarrow(terms, bid.priceTicks(), ask.priceTicks());
+            boolean isNarrow = ask.priceTicks() - bid.priceTicks() <= terms.spreadTicks() * option.baseTicks()
+                    || DutyRules.isNarrow(terms, bid.priceTicks(), ask.priceTicks());
+            boolean isThere = port.isReady() && Math.min(bid.lots(), ask.lots()) >= terms.minimumLots() && isNarrow;
             set(isLive && option.isOpen() && port.instrument(futureId).isOpen(), isThere, hasTraded, nowNs);
         }
 
