@@ -16,8 +16,10 @@ public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side,
 
     private static final Kind[] KINDS = Kind.values();
     private static final Side[] SIDES = Side.values();
-    private static final byte[][] KIND_WORDS = words(KINDS);
-    private static final byte[][] SIDE_WORDS = words(SIDES);
+    private static final long[] KIND_WORDS =
+            RecordingLine.keys(Arrays.stream(KINDS).map(Kind::name));
+    private static final long[] SIDE_WORDS =
+            RecordingLine.keys(Arrays.stream(SIDES).map(Side::name));
 
     /** What has happened. */
     public enum Kind {
@@ -62,11 +64,5 @@ public record Flow(Kind kind, long timeNs, int instrumentId, long id, Side side,
             throw new IllegalArgumentException("flow has a kind, time, instrument, id, side, price and lots from 0 on");
         }
         return new Flow(KINDS[kind], timeNs, instrumentId, id, SIDES[side], priceTicks, lots);
-    }
-
-    private static byte[][] words(Enum<?>... values) {
-        return Arrays.stream(values)
-                .map(value -> RecordingLine.bytes(value.name()))
-                .toArray(byte[][]::new);
     }
 }

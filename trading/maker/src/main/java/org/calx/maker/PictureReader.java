@@ -17,8 +17,7 @@ import org.calx.maker.Picture.Quote;
 /** Makes pictures again of the lines of a {@link PictureText}. */
 final class PictureReader {
     private static final String LETTERS = "movgxp";
-    private static final byte[][] FIRST_WORDS =
-            Stream.of(LETTERS.split("")).map(RecordingLine::bytes).toArray(byte[][]::new);
+    private static final long[] FIRST_WORDS = RecordingLine.keys(Stream.of(LETTERS.split("")));
 
     private final Map<Integer, Month> months = new HashMap<>();
     private final Map<Integer, Anchor> anchors = new HashMap<>();

@@ -7,6 +7,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.stream.Stream;
 
 /**
  * The line of a recording that is at hand, and its words one after another. They are read where they lie among the file's bytes: a day has a
@@ -33,7 +34,10 @@ final class RecordingLine {
     private static final long EIGHT_DIGITS = 100_000_000;
 
     private final InputStream file;
-    private byte[] bytes = new byte[FIRST_BYTES];
+
+    /** Its last eight are never filled, so that eight can be read from any place of a line. */
+    private byte[] bytes = new byte[FIRST_BYTES + Long.BYTES];
+
     private int filled;
     private int start;
     private int end;
@@ -46,7 +50,7 @@ final class RecordingLine {
         this.file = file;
     }
 
-    /** A word as {@link #choice} and {@link #startsWith} take it. */
+    /** A word as {@link #startsWith} takes it. */
     static byte[] bytes(String word) {
         return word.getBytes(StandardCharsets.UTF_8);
     }
@@ -55,11 +59,11 @@ final class RecordingLine {
     boolean next() throws IOException {
         number++;
         start = following;
-        int feed = feedFrom(start);
+        int feed = find('\n', start, filled);
         while (feed == filled) {
             int searched = feed - start;
             boolean hasMore = fill();
-            feed = feedFrom(searched);
+            feed = find('\n', searched, filled);
             if (!hasMore) {
                 break;
             }
@@ -70,19 +74,16 @@ final class RecordingLine {
         return start < filled;
     }
 
-    private int feedFrom(int from) {
-        int feed = from;
-        for (; feed + Long.BYTES <= filled; feed += Long.BYTES) {
-            long zeroAtFeed = (long) EIGHT.get(bytes, feed) ^ EACH * '\n';
-            long found = (zeroAtFeed - EACH) & ~zeroAtFeed & EACH * 0x80;
+    /** Returns the first place of a character, or {@code to} if it does not come before. */
+    private int find(char wanted, int from, int to) {
+        for (int place = from; place < to; place += Long.BYTES) {
+            long zeroIfWanted = (long) EIGHT.get(bytes, place) ^ EACH * wanted;
+            long found = (zeroIfWanted - EACH) & ~zeroIfWanted & EACH * 0x80;
             if (found != 0) {
-                return feed + Long.numberOfTrailingZeros(found) / Byte.SIZE;
+                return Math.min(to, place + Long.numberOfTrailingZeros(found) / Byte.SIZE);
             }
         }
-        while (feed < filled && bytes[feed] != '\n') {
-            feed++;
-        }
-        return feed;
+        return to;
     }
 
     /** Moves what is left to the front and reads more. @return false at the end of the file */
@@ -94,10 +95,10 @@ final class RecordingLine {
         if (filled == MOST_BYTES) {
             throw new IllegalArgumentException("a line has fewer than " + MOST_BYTES + " bytes");
         }
-        if (filled == bytes.length) {
-            bytes = Arrays.copyOf(bytes, 2 * filled);
+        if (filled + Long.BYTES == bytes.length) {
+            bytes = Arrays.copyOf(bytes, 2 * filled + Long.BYTES);
         }
-        int read = file.read(bytes, filled, bytes.length - filled);
+        int read = file.read(bytes, filled, bytes.length - Long.BYTES - filled);
         filled += Math.max(0, read);
         return read >= 0;
     }
@@ -149,24 +150,34 @@ final class RecordingLine {
         if (!hasMore()) {
             throw new IllegalArgumentException("the line ends too early");
         }
-        int to = at;
-        while (to < end && bytes[to] != ' ') {
-            to++;
-        }
+        int to = find(' ', at, end);
         at = to + 1;
         return to;
     }
 
-    /** Which of some words the next one is, -1 for none. */
-    int choice(byte[][] words) {
+    /** Which of some {@link #keys} the next word has, -1 for none. */
+    int choice(long[] keys) {
         int from = at;
-        int length = pass() - from;
-        for (int i = 0; i < words.length; i++) {
-            if (words[i].length == length && isAt(from, words[i])) {
-                return i;
-            }
+        long key = key(bytes, from, pass() - from);
+        int choice = -1;
+        // The processor cannot predict the word, so it is faster not to stop at it.
+        for (int i = 0; i < keys.length; i++) {
+            choice = keys[i] == key ? i : choice;
         }
-        return -1;
+        return choice;
+    }
+
+    /** Words of up to seven bytes, as {@link #choice} takes them. */
+    static long[] keys(Stream<String> words) {
+        return words.map(RecordingLine::bytes)
+                .mapToLong(word -> key(Arrays.copyOf(word, Long.BYTES), 0, word.length))
+                .toArray();
+    }
+
+    /** A word's first seven bytes and its length, in one number. */
+    private static long key(byte[] text, int from, int length) {
+        int bits = Byte.SIZE * Math.min(length, Long.BYTES - 1);
+        return ((long) EIGHT.get(text, from) & (1L << bits) - 1) << Byte.SIZE | Math.min(length, Long.BYTES);
     }
 
     /** Whether the next word is {@code true}. */

@@ -68,6 +68,19 @@ class RecordingLineTest {
     }
 
     @Test
+    void onlyTheWholeWordIsAChoice() throws IOException {
+        List<String> known = List.of("p", "REST", "REFUSED", "价");
+        List<String> words =
+                List.of("REFUSED", "REFUSEDX", "REFUSE", "REST\0", "", "价", "REFUSED".repeat(40), "REST", "p");
+        RecordingLine line = open(String.join(" ", words) + "\r\nx y");
+        line.next();
+        for (String word : words) {
+            assertThat(line.choice(RecordingLine.keys(known.stream()))).as(word).isEqualTo(known.indexOf(word));
+        }
+        assertThat(line.hasMore()).isFalse();
+    }
+
+    @Test
     void anotherEncodingIsRefused() throws IOException {
         RecordingLine line = new RecordingLine(new ByteArrayInputStream("rule".getBytes(StandardCharsets.UTF_16)));
         line.next();
