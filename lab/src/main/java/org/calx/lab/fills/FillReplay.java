@@ -242,8 +242,8 @@ public final class FillReplay implements RecordingReader.Listener {
     }
 
     /** What the recorded maker waited for does not hold up a backtest. */
-    private boolean isBusy(int instrumentId, boolean wasBusy) {
-        return isBusy(instrumentId) || wasBusy && account == null;
+    private boolean isBusy(ReplayBook book, boolean wasBusy) {
+        return book.coming > 0 || wasBusy && account == null;
     }
 
     @Override
@@ -301,13 +301,13 @@ public final class FillReplay implements RecordingReader.Listener {
     private Month replayed(Month month) {
         int id = month.instrumentId();
         Holding holding = holding(id, month.holding());
+        ReplayBook book = book(id);
         if (!quotesFutures) {
             return month.with(
                     holding,
-                    isBusy(id, month.isBusy()),
+                    isBusy(book, month.isBusy()),
                     month.options().stream().map(this::replayed).toList());
         }
-        ReplayBook book = book(id);
         return new Month(
                 id,
                 month.productId(),
@@ -319,11 +319,11 @@ public final class FillReplay implements RecordingReader.Listener {
                 book.bestTicks(Side.BUY),
                 book.bestTicks(Side.SELL),
                 holding,
-                isBusy(id, month.isBusy()),
+                isBusy(book, month.isBusy()),
                 month.expiry(),
                 List.of(),
-                book.quoted(Side.BUY, isBusy(id, month.bid().isBusy())),
-                book.quoted(Side.SELL, isBusy(id, month.ask().isBusy())));
+                book.quoted(Side.BUY, isBusy(book, month.bid().isBusy())),
+                book.quoted(Side.SELL, isBusy(book, month.ask().isBusy())));
     }
 
     private long equityMicros(Picture recorded) {
@@ -343,8 +343,11 @@ public final class FillReplay implements RecordingReader.Listener {
     }
 
     private Holding holding(int instrumentId, Holding recorded) {
+        if (account != null) {
+            return account.holding(instrumentId);
+        }
         ReplayBook book = book(instrumentId);
-        return account == null ? book.replayed.instead(book.live, recorded) : account.holding(instrumentId);
+        return book.replayed.instead(book.live, recorded);
     }
 
     private Option replayed(Option option) {
@@ -358,8 +361,8 @@ public final class FillReplay implements RecordingReader.Listener {
                 option.bidTicks(),
                 option.askTicks(),
                 holding(id, option.holding()),
-                book.quoted(Side.BUY, isBusy(id, option.bid().isBusy())),
-                book.quoted(Side.SELL, isBusy(id, option.ask().isBusy())),
+                book.quoted(Side.BUY, isBusy(book, option.bid().isBusy())),
+                book.quoted(Side.SELL, isBusy(book, option.ask().isBusy())),
                 option.owed(),
                 option.exercise());
     }
