@@ -5,8 +5,8 @@ import org.calx.maker.strategy.QuotingStrategy;
 
 /** Quotes the nearest futures, and moves both prices against its position. */
 public class InventorySkew implements QuotingStrategy {
-    public double halfSpreadTicks = 0.5;
-    public double skewTicksPerLot = 0.1;
+    public double halfSpread = 0.005;
+    public double skewPerLot = 0.001;
     public long maxLots = 20;
 
     @Override
@@ -17,11 +17,8 @@ public class InventorySkew implements QuotingStrategy {
     @Override
     public void quote(Market market, Answer answer) {
         for (Instrument future : market.futures().stream().limit(3).toList()) {
-            double skew = skewTicksPerLot * future.position() * future.tick();
-            answer.quote(future)
-                    .value(future.mark() - skew)
-                    .halfSpread(halfSpreadTicks * future.tick())
-                    .size(2);
+            double skew = skewPerLot * future.position();
+            answer.quote(future).value(future.mark() - skew).halfSpread(halfSpread).size(2);
             if (Math.abs(future.position()) > maxLots) {
                 answer.hedge(future, Math.floorDiv(-future.position(), 2));
             }
