@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.model.InstrumentSpec;
 import org.calx.model.MarketSpec;
 import org.calx.view.MarketView;
 
@@ -18,6 +19,16 @@ import org.calx.view.MarketView;
  * @param command sends it
  */
 public record DayStep(Kind kind, MarketSpec market, int businessDay, String subject, Instant due, Command command) {
+
+    /** Returns the step that lists an instrument on the market's present date. */
+    static DayStep listing(MarketView market, InstrumentSpec instrument, Instant due) {
+        return listing(market, instrument.symbol(), due, client -> client.listInstrument(instrument));
+    }
+
+    /** Returns a step of the market's present date that lists its subject by a command of its own. */
+    static DayStep listing(MarketView market, String subject, Instant due, Command command) {
+        return new DayStep(Kind.LIST, market.spec, market.businessDay(), subject, due, command);
+    }
 
     /** What is done, in the order of a day. */
     public enum Kind {

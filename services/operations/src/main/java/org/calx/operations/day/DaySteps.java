@@ -83,13 +83,7 @@ public final class DaySteps {
                 int instrumentId = ids.applyAsInt(steps.size());
                 InstrumentSpec contract = months.contract(
                         new NewMonth(instrumentId, product.spec, month, date, knownPriceMicros(product, month)));
-                steps.add(new DayStep(
-                        DayStep.Kind.LIST,
-                        market.spec,
-                        market.businessDay(),
-                        contract.symbol(),
-                        due,
-                        client -> client.listInstrument(contract)));
+                steps.add(DayStep.listing(market, contract, due));
             }
         }
         return steps;

@@ -63,14 +63,7 @@ final class ForwardSteps {
 
     private static DayStep step(
             int instrumentId, InstrumentView month, LocalDate lastTrading, ForwardsAhead terms, Instant due) {
-        MarketView market = month.product.market;
         ClearingOrder.ListForward forward = terms.listing(instrumentId, month, lastTrading);
-        return new DayStep(
-                DayStep.Kind.LIST,
-                market.spec,
-                market.businessDay(),
-                forward.symbol(),
-                due,
-                client -> client.order(forward));
+        return DayStep.listing(month.product.market, forward.symbol(), due, client -> client.order(forward));
     }
 }

@@ -125,8 +125,7 @@ final class OptionSteps {
         String why = options + " options do not fit the venue's instrument capacity; raise it";
         DayStep.Gate gate = (_, _) -> CompletableFuture.failedFuture(new IllegalStateException(why));
         DayStep.Command never = _ -> CompletableFuture.failedFuture(new IllegalStateException(why));
-        return new DayStep(
-                DayStep.Kind.LIST, market.spec, market.businessDay(), "options", due, new DayStep.Gated(gate, never));
+        return DayStep.listing(market, "options", due, new DayStep.Gated(gate, never));
     }
 
     /** The options on a month that end on one day. @param style null for those that pay the month's average in cash */
@@ -232,7 +231,6 @@ final class OptionSteps {
     }
 
     private static DayStep step(InstrumentView month, String symbol, Instant due, DayStep.Command command) {
-        MarketView market = month.product.market;
-        return new DayStep(DayStep.Kind.LIST, market.spec, market.businessDay(), symbol, due, command);
+        return DayStep.listing(month.product.market, symbol, due, command);
     }
 }

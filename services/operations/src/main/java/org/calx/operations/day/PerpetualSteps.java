@@ -47,13 +47,7 @@ public final class PerpetualSteps {
         }
         InstrumentSpec perpetual = InstrumentSpec.perpetual(
                 instrumentId, product.spec, listing.unitsPerLot(), fixedMicros, listing.terms());
-        return new DayStep(
-                DayStep.Kind.LIST,
-                product.market.spec,
-                product.market.businessDay(),
-                perpetual.symbol(),
-                due,
-                client -> client.listInstrument(perpetual));
+        return DayStep.listing(product.market, perpetual, due);
     }
 
     /** Perpetuals that are settled and whose index is fixed for the market's date, but whose holders have not been paid yet. */

@@ -49,13 +49,7 @@ final class RestOfMonthSteps {
             if (units > 0 && !isListed(product, date)) {
                 running(product, date).forEach(month -> {
                     InstrumentSpec rest = rest(ids.get(steps.size()), month, date, units);
-                    steps.add(new DayStep(
-                            DayStep.Kind.LIST,
-                            market.spec,
-                            market.businessDay(),
-                            rest.symbol(),
-                            due,
-                            client -> client.listInstrument(rest)));
+                    steps.add(DayStep.listing(market, rest, due));
                 });
             }
         }

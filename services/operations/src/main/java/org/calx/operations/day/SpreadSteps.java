@@ -80,14 +80,7 @@ final class SpreadSteps {
             return;
         }
         InstrumentSpec spread = spread(ids.get(steps.size()), first.spec, second.spec, terms);
-        MarketView market = first.product.market;
-        steps.add(new DayStep(
-                DayStep.Kind.LIST,
-                market.spec,
-                market.businessDay(),
-                spread.symbol(),
-                due,
-                client -> client.listInstrument(spread)));
+        steps.add(DayStep.listing(first.product.market, spread, due));
     }
 
     /** A lot for a lot, but as many months of computing as a megawatt of power runs. */

@@ -60,13 +60,7 @@ final class StripSteps {
             }
         }
         return missing.stream()
-                .map(strip -> new DayStep(
-                        DayStep.Kind.LIST,
-                        market.spec,
-                        market.businessDay(),
-                        strip.symbol(),
-                        due,
-                        client -> client.listInstrument(strip)))
+                .map(strip -> DayStep.listing(market, strip, due))
                 .toList();
     }
 
