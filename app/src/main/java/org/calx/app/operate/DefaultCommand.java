@@ -11,12 +11,12 @@ import org.calx.app.ExitCode;
 import org.calx.app.UserError;
 import org.calx.grid.cli.PledgeCommands;
 import org.calx.model.ClearingBounds;
-import org.calx.model.Currency;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.service.method.ApiJson;
 import org.calx.view.Detail;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -66,12 +66,7 @@ final class DefaultCommand implements Runnable {
     int contribution(
             @ArgGroup(exclusive = true) VenueOptions given,
             @ArgGroup(exclusive = true, multiplicity = "1") Contributions contributions,
-            @Option(
-                            names = "--currency",
-                            paramLabel = "CODE",
-                            defaultValue = "USD",
-                            description = "USD, EUR or CNY (default: USD).")
-                    Currency currency,
+            @Mixin CurrencyOption currency,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
         Map<Integer, Long> micros = contributions.file != null
                 ? FundFile.contributionsMicros(contributions.file)
@@ -80,7 +75,7 @@ final class DefaultCommand implements Runnable {
                 VenueConnection.open(VenueOptions.orStandard(given).operator())) {
             OperatorClient operator = connection.operator();
             micros.forEach((account, amount) -> operator.send(
-                    "account " + account, operator.client().setFundContribution(account, currency, amount)));
+                    "account " + account, operator.client().setFundContribution(account, currency.value, amount)));
             new OrderOutput("contributions set", json).print(operator, operator.finish());
             return ExitCode.OK;
         }
@@ -91,17 +86,12 @@ final class DefaultCommand implements Runnable {
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--amount", required = true, paramLabel = "AMOUNT", description = "The new total capital.")
                     BigDecimal amount,
-            @Option(
-                            names = "--currency",
-                            paramLabel = "CODE",
-                            defaultValue = "USD",
-                            description = "USD, EUR or CNY (default: USD).")
-                    Currency currency,
+            @Mixin CurrencyOption currency,
             @Option(names = "--json", description = "Print a JSON object.") boolean json) {
-        long micros = OptionNumbers.bankMicros("--amount", currency, OptionNumbers.micros("--amount", amount));
+        long micros = OptionNumbers.bankMicros("--amount", currency.value, OptionNumbers.micros("--amount", amount));
         OrderOutput output = new OrderOutput("capital set", json);
         return OneOrder.send(
-                given, "capital", output, operator -> operator.client().setHouseCapital(currency, micros));
+                given, "capital", output, operator -> operator.client().setHouseCapital(currency.value, micros));
     }
 
     @Command(name = "auction", description = "Auction all positions of an under-margined account.")
@@ -114,12 +104,7 @@ final class DefaultCommand implements Runnable {
                             description =
                                     "Reserve price: the lowest acceptable bid. A negative value is the max payment to the bidder.")
                     BigDecimal reserve,
-            @Option(
-                            names = "--currency",
-                            paramLabel = "CODE",
-                            defaultValue = "USD",
-                            description = "USD, EUR or CNY (default: USD).")
-                    Currency currency,
+            @Mixin CurrencyOption currency,
             @Option(
                             names = "--minutes",
                             defaultValue = "60",
@@ -151,19 +136,14 @@ final class DefaultCommand implements Runnable {
         long micros = OptionNumbers.micros("--reserve", reserve);
         OrderOutput output = new OrderOutput("auctions begun", json);
         return OneOrder.send(given, about, output, operator -> operator.client()
-                .beginPortfolioAuction(account, currency, micros, durationNs, open));
+                .beginPortfolioAuction(account, currency.value, micros, durationNs, open));
     }
 
     @Command(name = "close", description = "Run the default waterfall on a closed-out account's debt.")
     int close(
             @ArgGroup(exclusive = true) VenueOptions given,
             @Option(names = "--account", required = true, paramLabel = "N", description = "The account.") int account,
-            @Option(
-                            names = "--currency",
-                            paramLabel = "CODE",
-                            defaultValue = "USD",
-                            description = "USD, EUR or CNY (default: USD).")
-                    Currency currency,
+            @Mixin CurrencyOption currency,
             @Option(
                             names = "--assess",
                             defaultValue = "100",
@@ -182,7 +162,7 @@ final class DefaultCommand implements Runnable {
         OrderOutput output = new OrderOutput("defaults closed", json);
         return OneOrder.send(given, "account " + account, output, operator -> new Declaration(
                         VenueOptions.orStandard(given), operator, account)
-                .close(currency, percent, despiteAssets));
+                .close(currency.value, percent, despiteAssets));
     }
 
     @Command(

@@ -12,6 +12,7 @@ import org.calx.view.InterestView;
 import org.calx.view.VenueMirror;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code calx operate interest}: what accounts' cash bears. */
@@ -23,12 +24,8 @@ final class InterestCommand implements Callable<Integer> {
     @ArgGroup(exclusive = true)
     private VenueOptions given;
 
-    @Option(
-            names = "--currency",
-            paramLabel = "CODE",
-            defaultValue = "USD",
-            description = "USD, EUR or CNY (default: USD).")
-    private Currency currency;
+    @Mixin
+    private CurrencyOption currency;
 
     /** One of the two. */
     private static final class Order {
@@ -66,12 +63,12 @@ final class InterestCommand implements Callable<Integer> {
                 VenueConnection.open(VenueOptions.orStandard(given).operator())) {
             OperatorClient operator = connection.operator();
             if (millionths != null) {
-                operator.send("interest", operator.client().setInterestRate(currency, millionths));
+                operator.send("interest", operator.client().setInterestRate(currency.value, millionths));
                 new OrderOutput("rates set", false).print(operator, operator.finish());
             } else if (order != null) {
                 int day = (int) order.payment.date.toEpochDay();
                 int until = (int) order.payment.until.toEpochDay();
-                operator.send("interest", operator.client().payInterest(currency, day, until));
+                operator.send("interest", operator.client().payInterest(currency.value, day, until));
                 new OrderOutput("currencies paid", false).print(operator, operator.finish());
             }
             for (Currency each : Currency.values()) {

@@ -24,6 +24,7 @@ import org.calx.operations.manual.OperatorClient;
 import org.calx.view.Detail;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -35,6 +36,16 @@ public final class ParametersCommand implements Runnable {
     @Spec
     private CommandSpec spec;
 
+    /** The parameter file that a subcommand reads. */
+    static final class FileOption {
+        @Option(
+                names = "--parameters",
+                required = true,
+                paramLabel = "FILE",
+                description = "JSON file of margin parameters.")
+        private Path path;
+    }
+
     @Override
     public void run() {
         throw new ParameterException(spec.commandLine(), "check, preview, stage, approve, list or withdraw is missing");
@@ -44,18 +55,13 @@ public final class ParametersCommand implements Runnable {
             name = "check",
             description = "Validate a parameter file, and with --dir check it against a stopped exchange.")
     int check(
-            @Option(
-                            names = "--parameters",
-                            required = true,
-                            paramLabel = "FILE",
-                            description = "JSON file of margin parameters.")
-                    Path file,
+            @Mixin FileOption file,
             @Option(names = "--dir", paramLabel = "FOLDER", description = "Data folder.") Path folder) {
-        ParameterFile read = read(file);
+        ParameterFile read = read(file.path);
         if (folder == null) {
             System.out.printf(
                     "%s: %d products, nothing wrong%n",
-                    file, read.parameters().products().size());
+                    file.path, read.parameters().products().size());
             return ExitCode.OK;
         }
         try (StoppedNode node = StoppedNodes.open(folder)) {
@@ -67,18 +73,13 @@ public final class ParametersCommand implements Runnable {
 
     @Command(name = "preview", description = "Show a parameter file's effect on every account of a stopped exchange.")
     int preview(
-            @Option(
-                            names = "--parameters",
-                            required = true,
-                            paramLabel = "FILE",
-                            description = "JSON file of margin parameters.")
-                    Path file,
+            @Mixin FileOption file,
             @Option(names = "--dir", required = true, paramLabel = "FOLDER", description = "Data folder.")
                     Path folder) {
         Effect effect = new Effect();
         try (StoppedNode node = StoppedNodes.open(folder)) {
             VenueNames venue = new VenueNames();
-            ParameterSet set = tryOut(read(file), node, venue, effect);
+            ParameterSet set = tryOut(read(file.path), node, venue, effect);
             System.out.println(effect.line(set, venue.market(set.marketId())));
             return ExitCode.OK;
         }
@@ -94,15 +95,8 @@ public final class ParametersCommand implements Runnable {
     @Command(
             name = "stage",
             description = "Stage a parameter file on a running exchange, and propose its activation (four-eyes).")
-    int stage(
-            @Option(
-                            names = "--parameters",
-                            required = true,
-                            paramLabel = "FILE",
-                            description = "JSON file of margin parameters.")
-                    Path file,
-            @ArgGroup(multiplicity = "1") VenueOptions venue) {
-        return atExchange(venue, file, (operator, set) -> {
+    int stage(@Mixin FileOption file, @ArgGroup(multiplicity = "1") VenueOptions venue) {
+        return atExchange(venue, file.path, (operator, set) -> {
             for (ParameterPart part : set.parts()) {
                 accept(operator.outcome(operator.client().stageParameters(part)));
             }
@@ -111,15 +105,8 @@ public final class ParametersCommand implements Runnable {
     }
 
     @Command(name = "approve", description = "Approve the activation of a parameter file as the second operator.")
-    int approve(
-            @Option(
-                            names = "--parameters",
-                            required = true,
-                            paramLabel = "FILE",
-                            description = "JSON file of margin parameters.")
-                    Path file,
-            @ArgGroup(multiplicity = "1") VenueOptions venue) {
-        return atExchange(venue, file, ParametersCommand::activate);
+    int approve(@Mixin FileOption file, @ArgGroup(multiplicity = "1") VenueOptions venue) {
+        return atExchange(venue, file.path, ParametersCommand::activate);
     }
 
     private static String activate(OperatorClient operator, ParameterSet set) {
