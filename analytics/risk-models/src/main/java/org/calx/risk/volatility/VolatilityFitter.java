@@ -26,7 +26,6 @@ public final class VolatilityFitter {
     private static final int NEWTON_STEPS = 4;
     private static final double RELATIVE_STEP = 1e-4;
 
-    private final double[] returns;
     private final LogLikelihood likelihood;
     private final ParameterSpace space;
     private final VolatilityModel model;
@@ -35,7 +34,6 @@ public final class VolatilityFitter {
     private final FreeVariables variables;
 
     private VolatilityFitter(double[] returns, VolatilityModel model, ErrorDistribution errors) {
-        this.returns = returns;
         this.model = model;
         this.errors = errors;
         likelihood = new LogLikelihood(returns);

@@ -45,10 +45,6 @@ final class ProductSpreads {
         return compiled;
     }
 
-    int count() {
-        return spreads.length;
-    }
-
     /** Forms every spread whose legs oppose each other. */
     void form(Former former) {
         for (int i = 0; i < spreads.length; i++) {
