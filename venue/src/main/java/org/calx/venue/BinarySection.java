@@ -32,7 +32,7 @@ public final class BinarySection {
 
     /** Where the gateway beside a node listens; empty if the port is off. */
     public static Optional<HostPort> address(VenueFolder folder, Deployment deployment, int node) {
-        ConfigFile file = read(folder);
+        ConfigFile file = Deployment.atThisSite(folder);
         if (!isEnabled(file)) {
             return Optional.empty();
         }
@@ -50,15 +50,11 @@ public final class BinarySection {
                 : Set.of("history", "multicast", "multicast-interface", "multicast-ttl");
         return address(folder, deployment, node)
                 .map(address -> "binary {\naddress = \"%s\"\n%s}\n"
-                        .formatted(address, read(folder).render(SECTION, passed)))
+                        .formatted(address, Deployment.atThisSite(folder).render(SECTION, passed)))
                 .orElse("");
     }
 
     private static boolean isEnabled(ConfigFile file) {
         return file.has(SECTION) && file.yes("binary.enabled", true);
-    }
-
-    private static ConfigFile read(VenueFolder folder) {
-        return Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
     }
 }

@@ -36,7 +36,7 @@ final class CollectorSections {
 
     /** The benchmarks that {@code venue.conf} takes from other administrators. */
     static Set<String> outsideWanted(VenueFolder folder) {
-        return CollectorSettings.readAll(read(folder), SECTION).stream()
+        return CollectorSettings.readAll(Deployment.atThisSite(folder), SECTION).stream()
                 .flatMap(collector -> collector.benchmark().stream())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
@@ -69,17 +69,13 @@ final class CollectorSections {
         return names.isEmpty() ? "" : OUTSIDE + " = " + names + "\n";
     }
 
-    private static ConfigFile read(VenueFolder folder) {
-        return Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
-    }
-
     /**
      * The collectors' part of the index's file. A copy of the venue asks no source, and a restart changes no product's benchmark.
      *
      * @throws org.calx.app.UserError if an outside benchmark in force has lost its collector
      */
     static String text(VenueFolder folder) {
-        ConfigFile file = read(folder);
+        ConfigFile file = Deployment.atThisSite(folder);
         Set<String> outside = outsideInForce(folder);
         if (!outsideWanted(folder).containsAll(outside)) {
             throw file.wrong(

@@ -100,7 +100,8 @@ public record Deployment(List<MemberAddress> nodes, HostPort http, IdleMode idle
         return read(atThisSite(folder)).heapBytes;
     }
 
-    private static ConfigFile atThisSite(VenueFolder folder) {
+    /** Reads {@code venue.conf} as it applies at the folder's site. */
+    static ConfigFile atThisSite(VenueFolder folder) {
         return Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
     }
 

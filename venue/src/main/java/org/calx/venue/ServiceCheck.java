@@ -32,7 +32,7 @@ public final class ServiceCheck {
 
     private ServiceCheck(VenueFolder folder) {
         this.folder = folder;
-        file = Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
+        file = Deployment.atThisSite(folder);
     }
 
     /**

@@ -52,7 +52,7 @@ final class SharedSettings {
 
     /** The limits for the file of a gateway or a service; empty if the venue sets none. */
     static String limitsText(VenueFolder folder) {
-        ConfigFile file = Sites.localise(folder, ConfigFile.readWithAnyKeys(folder.config()));
+        ConfigFile file = Deployment.atThisSite(folder);
         return file.has(Limits.SECTION)
                 ? "%s {\n%s}\n%s = \"../%s\"\n"
                         .formatted(
