@@ -54,12 +54,10 @@ final class Statements {
     /** A file of the first due date that is being compressed; null if there is none. */
     private LargeStatement running;
 
-    /** @param compresses whether large final statements are replaced by their gzip files */
-    Statements(Path folder, boolean compresses) {
-        this(folder, compresses, () -> {});
-    }
-
-    /** The same with what another thread runs when {@link #isWaiting} has ended. */
+    /**
+     * @param compresses whether large final statements are replaced by their gzip files
+     * @param wake what another thread runs when {@link #isWaiting} has ended
+     */
     Statements(Path folder, boolean compresses, Runnable wake) {
         this.wake = wake;
         this.compresses = compresses;

@@ -103,7 +103,7 @@ class ColdStatementsTest {
     }
 
     private void collect(Store store) {
-        Statements statements = new Statements(folder.resolve("statements"), true);
+        Statements statements = new Statements(folder.resolve("statements"), true, () -> {});
         store.transact(sql -> {
             statements.look(sql);
             return null;

@@ -145,7 +145,7 @@ class TiersTest {
 
     /** Lets a store look at the statements once. @return the Chinese one of account 1 */
     private String collect(String file) {
-        Statements statements = new Statements(folder.resolve("statements"), true);
+        Statements statements = new Statements(folder.resolve("statements"), true, () -> {});
         try (Store store = Store.sqlite(folder.resolve(file))) {
             store.migrate("records", Schema.MIGRATIONS);
             return store.transact(sql -> {

@@ -43,10 +43,6 @@ final class SavedState {
     private long savedLeaf;
     private long savedBytes;
 
-    SavedState(int minEntries) {
-        this(minEntries, 1);
-    }
-
     SavedState(int minEntries, int busyFactor) {
         this.busyFactor = busyFactor;
         this.minEntries = minEntries;

@@ -145,7 +145,7 @@ class RestartTest {
     }
 
     private void restart() {
-        journal = new Journal(settings, () -> 1, new SavedState(SAVE_EVERY_ENTRIES));
+        journal = new Journal(settings, () -> 1, new SavedState(SAVE_EVERY_ENTRIES, 1));
         journal.onAlert((transaction, alert) -> transaction.afterCommit(() -> raised.add(alert)));
     }
 
