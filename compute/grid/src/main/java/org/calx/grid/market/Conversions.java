@@ -41,7 +41,6 @@ public final class Conversions {
     private static final int MAX_QUOTES_PER_ACCOUNT = 100;
 
     private final Grid grid;
-    private final Matcher matcher;
     private final Leases leases;
     private final GridJournal journal;
     private final ConversionRent rent;
@@ -56,7 +55,6 @@ public final class Conversions {
     /** Converts into the leases of this grid. */
     public Conversions(Grid grid, Matcher matcher, Leases leases, Escrow escrow) {
         this.grid = grid;
-        this.matcher = matcher;
         this.leases = leases;
         journal = escrow.journal();
         conversionSecurity = new ConversionSecurity(grid.runtime, grid.policy, grid.customers, grid.quotes, journal);

@@ -28,7 +28,6 @@ import org.calx.view.OrderView;
 
 /** Sets a provider's GPUs aside for the forwards that it has sold or offers, so that it cannot sell their hours again. */
 final class Reservations {
-    private final Transactions transactions;
     private final GridClock clock;
     private final ServiceRuntime runtime;
     private final Table<Cluster> clusterTable;
@@ -50,7 +49,6 @@ final class Reservations {
             Table<FirmContract> contracts,
             Leases leases,
             Matcher matcher) {
-        this.transactions = transactions;
         this.clock = clock;
         this.runtime = runtime;
         this.clusterTable = clusterTable;

@@ -96,8 +96,6 @@ final class ContractMethods {
             Optional.empty(),
             Optional.empty());
 
-    private final ServiceRuntime runtime;
-    private final Customers customers;
     private final ForwardDeals forwardDeals;
     private final Tenders tenders;
     private final ContractViews views;
@@ -114,8 +112,6 @@ final class ContractMethods {
             ContractViews views) {
         this.tenders = tenders;
         this.methods = methods;
-        this.runtime = runtime;
-        this.customers = customers;
         this.forwardDeals = forwardDeals;
         this.views = views;
         titleSecurity = new TitleSecurity(runtime, forwardDeals.contracts());

@@ -35,7 +35,6 @@ public final class Settlement {
     private static final String FEE_KEY = "FEE ";
 
     private final Grid grid;
-    private final Escrow escrow;
 
     /** Internal: not a supported API. */
     public final GridJournal journal;
@@ -49,7 +48,6 @@ public final class Settlement {
     /** Settles the leases of this grid. */
     public Settlement(Grid grid, Escrow escrow, Bills bills) {
         this.grid = grid;
-        this.escrow = escrow;
         journal = escrow.journal();
         this.bills = bills;
         money = journal.leases();
