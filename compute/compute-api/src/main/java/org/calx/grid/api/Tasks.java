@@ -97,16 +97,7 @@ public final class Tasks {
             @Field("The lease's number.") long leaseId,
 
             @Field(value = "The OpenSSH public key that may log in, as in a `.pub` file.", max = 4_000)
-            String publicKey,
-
-            @Field(value = "The node to log in to, in a cluster of servers. Default: 0.", min = 0)
-            Optional<Integer> rank) {
-
-        /** To rank 0. */
-        public OpenSsh(long leaseId, String publicKey) {
-            this(leaseId, publicKey, Optional.empty());
-        }
-    }
+            String publicKey) {}
 
     /** Asks for an SSH connection to one of a lease's jobs. */
     public record OpenJobSsh(
@@ -114,16 +105,7 @@ public final class Tasks {
             @Field("The number of a job that runs on it.") long jobId,
 
             @Field(value = "The OpenSSH public key that may log in, as in a `.pub` file.", max = 4_000)
-            String publicKey,
-
-            @Field(value = "The node to log in to, in a cluster of servers. Default: 0.", min = 0)
-            Optional<Integer> rank) {
-
-        /** To rank 0. */
-        public OpenJobSsh(long leaseId, long jobId, String publicKey) {
-            this(leaseId, jobId, publicKey, Optional.empty());
-        }
-    }
+            String publicKey) {}
 
     /** What a cluster's jobs may use. */
     public record Features(

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.calx.annotation.Internal;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
+import org.calx.grid.api.RankLogins;
 import org.calx.grid.api.Tasks.OpenJobSsh;
 import org.calx.grid.api.Tasks.OpenSsh;
 import org.calx.grid.api.Tasks.Ticket;
@@ -162,8 +163,13 @@ public record SshCommands(long leaseId, Path identity, List<String> proxy) {
             throw new UserError(ExitCode.FAILED, "cannot read " + identity + ".pub", e);
         }
         return jobId.map(id -> rpc.call(
-                        "private/grid.open_job_ssh", new OpenJobSsh(leaseId, id, publicKey, rank), Ticket.class))
-                .orElseGet(() -> rpc.call("private/grid.open_ssh", new OpenSsh(leaseId, publicKey, rank), Ticket.class))
+                        "private/grid.open_job_ssh",
+                        new RankLogins.OpenJobSsh(new OpenJobSsh(leaseId, id, publicKey), rank),
+                        Ticket.class))
+                .orElseGet(() -> rpc.call(
+                        "private/grid.open_ssh",
+                        new RankLogins.OpenSsh(new OpenSsh(leaseId, publicKey), rank),
+                        Ticket.class))
                 .ticket();
     }
 

@@ -20,6 +20,7 @@ import static org.calx.service.method.Access.RENT;
 
 import java.util.List;
 import java.util.Optional;
+import org.calx.grid.api.RankLogins;
 import org.calx.grid.api.Running.JobId;
 import org.calx.grid.api.Tasks.Features;
 import org.calx.grid.api.Tasks.JobStatus;
@@ -45,6 +46,7 @@ import org.calx.service.method.NoParams;
 
 /** The methods that run job files and move jobs' files, for buyers and for agents. */
 record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
+    private static final String PUBLIC_KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5";
     private static final Ticket TICKET = new Ticket("12.folders.true.1800003600." + HEX);
     private static final JobStatus STATUS = new JobStatus(JOB, false, false, Optional.empty(), Optional.empty());
 
@@ -154,27 +156,29 @@ record TaskMethods(GridService service, ServiceMethods<Grid> methods) {
                                 "open_ssh",
                                 RENT,
                                 "Opens a tunnel to an SSH server in a running lease.",
-                                new OpenSsh(17, "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5"),
+                                new RankLogins.OpenSsh(new OpenSsh(17, PUBLIC_KEY), Optional.empty()),
                                 new Ticket(HEX))
                         .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
                 (caller, request) -> new Ticket(service.tunnels.open(
-                        service.leases.held(caller.accountId(), request.leaseId()),
+                        service.leases.held(caller.accountId(), request.login().leaseId()),
                         request.rank().orElse(0),
-                        request.publicKey(),
+                        request.login().publicKey(),
                         caller.keyId())));
         methods.stored(
                 command(
                                 "open_job_ssh",
                                 RENT,
                                 "Opens a tunnel to an SSH server in a given running job.",
-                                new OpenJobSsh(17, 5, "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5"),
+                                new RankLogins.OpenJobSsh(new OpenJobSsh(17, 5, PUBLIC_KEY), Optional.empty()),
                                 new Ticket(HEX))
                         .errors(NOT_FOUND, WRONG_STATE, LIMIT_REACHED),
                 (caller, request) -> new Ticket(service.tunnels.open(
-                        service.leases.heldByAnyone(caller.accountId(), request.leaseId()),
-                        service.grid.jobs.owned(caller.accountId(), request.jobId()),
+                        service.leases.heldByAnyone(
+                                caller.accountId(), request.login().leaseId()),
+                        service.grid.jobs.owned(
+                                caller.accountId(), request.login().jobId()),
                         request.rank().orElse(0),
-                        request.publicKey(),
+                        request.login().publicKey(),
                         caller.keyId())));
     }
 

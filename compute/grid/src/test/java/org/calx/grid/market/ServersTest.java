@@ -18,6 +18,7 @@ import org.calx.api.client.SigningKey;
 import org.calx.grid.MarketTestBase;
 import org.calx.grid.api.Billing.ReportPage;
 import org.calx.grid.api.Billing.SignedReport;
+import org.calx.grid.api.RankLogins;
 import org.calx.grid.api.Renting.LeaseId;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.Tasks;
@@ -205,12 +206,13 @@ class ServersTest extends MarketTestBase {
     @Test
     void aLoginReachesOnlyTheServerOfItsRank() {
         long leaseId = rent(16);
+        Tasks.OpenSsh login = new Tasks.OpenSsh(leaseId, "ssh-ed25519 AAAA");
 
-        market.call(ALICE, "open_ssh", new Tasks.OpenSsh(leaseId, "ssh-ed25519 AAAA", Optional.of(1)), JsonNode.class);
+        market.call(ALICE, "open_ssh", new RankLogins.OpenSsh(login, Optional.of(1)), JsonNode.class);
 
         assertThat(first.sync().synced().sessions()).isEmpty();
         assertThat(second.sync().synced().sessions()).hasSize(1);
-        Tasks.OpenSsh beyond = new Tasks.OpenSsh(leaseId, "ssh-ed25519 AAAA", Optional.of(2));
+        RankLogins.OpenSsh beyond = new RankLogins.OpenSsh(login, Optional.of(2));
         assertThatThrownBy(() -> market.call(ALICE, "open_ssh", beyond, JsonNode.class))
                 .hasMessageContaining("no rank 2");
     }

@@ -191,9 +191,8 @@ record Tenancy(Tools tools, Machine machine, Containers containers, Path home, H
             }
         });
         installProbe(run).ifPresent(java -> volumes.add(java + ":" + CudaProbe.JAVA_HOME + ":ro"));
-        List<String> arguments = shellArguments(first, program);
-        Containers.Start start =
-                new Containers.Start(layer.root(), volumes, variables(compatibility, gpus, units), arguments);
+        Containers.Start start = new Containers.Start(
+                layer.root(), volumes, variables(compatibility, gpus, units), shellArguments(first, program));
         run.expectContainer();
         if (hypervisor().isOn()) {
             return new GuestLaunch(hypervisor(), run, layer, image, limits).command(start, machine.pciAddresses(units));

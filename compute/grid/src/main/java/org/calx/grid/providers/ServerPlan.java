@@ -1,4 +1,4 @@
-package org.calx.grid.market;
+package org.calx.grid.providers;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.calx.annotation.Internal;
 import org.calx.grid.protocol.Storing;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.Work;
@@ -26,7 +25,6 @@ import org.calx.grid.state.Server;
 import org.jspecify.annotations.NullMarked;
 
 /** One server's part of what its cluster's engine should hold. */
-@Internal
 @NullMarked
 public record ServerPlan(Grid grid, Cluster cluster, Server server) {
     /** Empty unless this is a server's secret. */
