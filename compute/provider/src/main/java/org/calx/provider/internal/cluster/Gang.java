@@ -122,6 +122,20 @@ final class Gang {
         }
     }
 
+    /** On rank 0, after the end: a line for each rank that has failed or is lost, since the job has only one exit code. */
+    String failures() {
+        StringBuilder lines = new StringBuilder();
+        for (int of = 0; of < servers.size(); of++) {
+            Heard last = heard.get(of);
+            if (last == null || last.part.state == Run.State.LOST) {
+                lines.append("calx: rank " + of + " was lost\n");
+            } else if (last.part.state == Run.State.EXITED && last.part.exitCode != 0) {
+                lines.append("calx: rank " + of + " exited with code " + last.part.exitCode + "\n");
+            }
+        }
+        return lines.toString();
+    }
+
     private long lastEndS() {
         return heard.values().stream()
                 .mapToLong(each -> each.atS - each.part.endedAgoS)

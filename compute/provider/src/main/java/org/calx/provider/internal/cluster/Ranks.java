@@ -139,6 +139,9 @@ public final class Ranks implements AutoCloseable {
         } else {
             gang.hear(part(gang, own), nowS());
             gang.decide(nowS());
+            if (gang.hasEnded) {
+                append(job, gang.failures().getBytes(UTF_8));
+            }
         }
         save(gang);
         if (!run.hasEnded() && gang.outcome != null) {

@@ -90,7 +90,10 @@ class RanksTest {
             servers.both().forEach(TwoServers.Server::restart);
 
             assertThat(awaitEnd(servers).exitCode()).isEqualTo(3);
-            assertThat(log(servers, job)).startsWith("10.0.4.1 10.0.4.2\n");
+            assertThat(log(servers, job))
+                    .startsWith("10.0.4.1 10.0.4.2\n")
+                    .endsWith("calx: rank 1 exited with code 3\n")
+                    .doesNotContain("rank 0");
             assertThat(servers.second.runs().getFirst().hasEnded())
                     .as("rank 1 keeps its files until rank 0 has packed them")
                     .isFalse();
@@ -155,6 +158,7 @@ class RanksTest {
             supervisor.destroyForcibly();
             below.forEach(ProcessHandle::destroyForcibly);
             assertThat(awaitEnd(servers).state()).isEqualTo(Run.State.LOST);
+            assertThat(log(servers, job)).endsWith("calx: rank 1 was lost\n");
             assertThat(contents(servers, job, 0)).isEmpty();
         }
     }
