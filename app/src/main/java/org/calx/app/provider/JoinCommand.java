@@ -150,6 +150,9 @@ public final class JoinCommand implements Callable<Integer> {
             throw new UserError(
                     ExitCode.USAGE, option + (cluster == null ? " needs" : " does not go with") + " --cluster");
         });
+        if (hosts != null && (hosts.isEmpty() || hosts.contains(""))) {
+            throw new UserError(ExitCode.USAGE, "--hosts needs names, such as gpu1,gpu2");
+        }
         if (hosts != null && given.hasMatchedOption("--dir")) {
             throw new UserError(ExitCode.USAGE, "--hosts joins in the folder of the systemd unit; leave out --dir");
         }

@@ -41,10 +41,14 @@ public record Servers(Grid grid) {
         Join join = request.join();
         Cluster own = Registry.newCluster(join);
         String node = Clustering.nodeOf(request.address());
+        Optional<Cluster> inviting = inviting(join.token(), own.secretDigest);
         Cluster cluster = Optional.ofNullable(grid.agents.get(own.secretDigest))
-                .or(() -> inviting(join.token(), own.secretDigest))
+                .or(() -> inviting)
                 .orElseGet(() -> named(join));
         Server server = cluster.serverOf(own.secretDigest).orElseGet(() -> add(cluster, node, own));
+        if (inviting.isEmpty() && !cluster.name.equals(own.name)) {
+            throw GridErrors.WRONG_STATE.because("this server has joined as a node of " + cluster.name);
+        }
         if (server.address != null && !server.node().equals(node)) {
             throw GridErrors.WRONG_STATE.because("this server has joined as " + server.node());
         }

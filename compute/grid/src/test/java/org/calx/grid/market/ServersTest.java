@@ -51,6 +51,7 @@ class ServersTest extends MarketTestBase {
         final String node;
         final String secret;
         final SigningKey key = SigningKey.generate();
+        final List<String> networks;
         final long clusterId;
         List<String> features = FEATURES;
         List<Syncing.Fault> faults = List.of();
@@ -59,11 +60,8 @@ class ServersTest extends MarketTestBase {
         Server(int number, String token, String cluster) {
             node = "10.1.0." + number;
             secret = Digests.hex(key.publicKey().hex());
-            Enrolment.Join join =
-                    new Enrolment.Join(token, secret, key.publicKey().hex(), cluster, "DE", "local", "none", true);
-            Clustering.JoinServer request =
-                    new Clustering.JoinServer(join, node + ":7400", List.of("203.0.113." + number + "/32"));
-            clusterId = call("join_server", request, Enrolment.Joined.class).clusterId();
+            networks = List.of("203.0.113." + number + "/32");
+            clusterId = join(token, cluster);
             Optional<BigDecimal> none = Optional.empty();
             Enrolment.Grade grade = new Enrolment.Grade(
                     Enrolment.GradeClass.A, 1, BigDecimal.ONE, none, none, none, market.nowS, market.nowS + 99 * HOUR);
@@ -74,6 +72,13 @@ class ServersTest extends MarketTestBase {
             market.agents.setPrice(
                     new Enrolment.SetPrice(secret, new Enrolment.Price("H100", BigDecimal.TWO, false, none, 0)));
             sync();
+        }
+
+        long join(String token, String cluster) {
+            Enrolment.Join join =
+                    new Enrolment.Join(token, secret, key.publicKey().hex(), cluster, "DE", "local", "none", true);
+            Clustering.JoinServer request = new Clustering.JoinServer(join, node + ":7400", networks);
+            return call("join_server", request, Enrolment.Joined.class).clusterId();
         }
 
         Clustering.ServerSynced sync() {
@@ -143,6 +148,12 @@ class ServersTest extends MarketTestBase {
         assertThatThrownBy(() -> new Server(5, token, "other")).hasMessageContaining("the token is unknown");
         assertThatThrownBy(() -> new Server(5, first.secret, "pod")).hasMessageContaining("the token is unknown");
         assertThatThrownBy(() -> new Server(1, token, "pod")).hasMessageContaining("running server at 10.1.0.1");
+    }
+
+    @Test
+    void aRepeatedJoinKeepsItsCluster() {
+        assertThat(first.join(token, "pod")).isEqualTo(first.clusterId);
+        assertThatThrownBy(() -> first.join(token(SELLER), "other")).hasMessageContaining("a node of pod");
     }
 
     @Test
