@@ -1,11 +1,13 @@
 """What a buyer sees between a job's end and the arrival of its outputs."""
 
+import argparse
 import contextlib
 import io
 import unittest
 from typing import Any, cast
 
 from calx import Client, Jobs, _failures, arrays
+from calx.compute import _confirm
 
 
 class _Uploading:
@@ -27,6 +29,11 @@ class _WithoutOutputs:
 
 
 class JobsTest(unittest.TestCase):
+    def test_a_quote_keeps_its_lines_and_loses_other_control_characters(self) -> None:
+        with contextlib.redirect_stderr(io.StringIO()) as shown:
+            _confirm(argparse.Namespace(yes=True), "Limit", "At\x1bpod\nWhole price")
+        self.assertEqual(shown.getvalue(), "Limit\nAt pod\nWhole price\n")
+
     def test_the_wait_for_outputs_is_announced_before_it_begins(self) -> None:
         venue = _Uploading()
         items = Jobs(cast("Client", venue), "").logs(1)

@@ -7,7 +7,6 @@ import os
 import re
 import secrets
 import sys
-from collections.abc import Sequence
 from decimal import Decimal
 from typing import Any
 
@@ -134,11 +133,11 @@ def _call(client: Client, options: argparse.Namespace) -> int:
         case "run":
             return _run(client, jobs, options)
         case command if command in instance_commands.COMMANDS:
-            instance_commands.call(client, options, lambda lines: _confirm_lines(options, lines))
+            instance_commands.call(client, options, lambda lines: _confirm(options, *lines))
         case "volumes":
             _volumes.call(client, options)
         case "disk":
-            disks.call(client, options, lambda lines: _confirm_lines(options, lines))
+            disks.call(client, options, lambda lines: _confirm(options, *lines))
         case "logs" if isinstance(options.job, str):
             return _logs(jobs, Instances(client).get(options.job).get("job_id", 0), options.follow)
         case "logs":
@@ -279,14 +278,9 @@ def _offer(quote: grid.Quote, is_renewed: bool = False) -> str:
     return f"At {quote['provider']} for {quote['price']} each per hour; {total}{whole}"
 
 
-def _confirm_lines(options: argparse.Namespace, lines: Sequence[str]) -> bool:
-    for line in lines[:-1]:
+def _confirm(options: argparse.Namespace, *terms: str) -> bool:
+    for line in "\n".join(terms).split("\n"):
         _say(line)
-    return _confirm(options, lines[-1])
-
-
-def _confirm(options: argparse.Namespace, what: str) -> bool:
-    _say(what)
     if not options.yes:
         print("Go on? [y/N] ", end="", file=sys.stderr, flush=True)
         if sys.stdin.readline().strip().lower() not in ("y", "yes"):
@@ -307,9 +301,7 @@ def _run(client: Client, jobs: Jobs, options: argparse.Namespace) -> int:
         return True
 
     def confirm(quote: grid.Quote) -> bool:
-        return _confirm_lines(
-            options, [*(limits or ["Limit: the job ends with its hours"]), _offer(quote, bool(limits))]
-        )
+        return _confirm(options, *(limits or ["Limit: the job ends with its hours"]), _offer(quote, bool(limits)))
 
     counts: list[int] = []
 
