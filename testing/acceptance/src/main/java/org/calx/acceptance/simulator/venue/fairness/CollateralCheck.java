@@ -51,7 +51,8 @@ final class CollateralCheck implements Check {
     @Override
     public void afterRepair(Incident incident) {
         if (incident.losesData()) {
-            uncoveredIds.addAll(shortfallsMicros().keySet());
+            shortfallsMicros().keySet().stream().filter(uncoveredIds::add).forEach(_ -> world.tally()
+                    .excused(CHECK));
         }
     }
 

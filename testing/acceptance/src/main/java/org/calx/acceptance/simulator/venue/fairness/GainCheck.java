@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import org.calx.acceptance.simulator.venue.machines.Machines;
 import org.calx.acceptance.simulator.venue.market.Fields;
 import org.calx.acceptance.simulator.venue.market.Finance;
-import org.calx.acceptance.simulator.venue.money.CashCheck;
 import org.calx.acceptance.simulator.venue.money.TaxArea;
 import org.calx.acceptance.simulator.venue.rent.GridStore;
 import org.calx.acceptance.simulator.venue.rent.Hours;
@@ -96,12 +95,16 @@ final class GainCheck implements Check {
 
     @Override
     public void daily() {
-        honest.find(HonestCustomers.Role.TENANT).filter(_ -> !isRepriced).ifPresent(this::checkTenant);
+        honest.find(HonestCustomers.Role.TENANT).ifPresent(this::checkTenant);
         honest.find(HonestCustomers.Role.LENDER).ifPresent(this::checkLender);
     }
 
     /** A fixed price is all that a tenant pays, and only for the hours that it got. */
     private void checkTenant(Customer tenant) {
+        if (isRepriced) {
+            world.tally().excused(CHECK);
+            return;
+        }
         long gpuS = tenantPlaces.stream().mapToLong(machines::deliveredGpuS).sum()
                 + BLURRED_S * (1 + world.incidents().since(tenant.joined()).size());
         long acceptedMicros = Hours.costMicros(acceptedPriceMicros, gpuS) + acceptedFeesMicros;
@@ -121,10 +124,8 @@ final class GainCheck implements Check {
         if (isRecovering) {
             // The operator settles a lost loan outside the venue, so the count starts again from what is recovered.
             lenderFloorMicros = Math.min(0, gainMicros);
-            isRecovering = world.venue()
-                    .readStore(JournalFeed.FINANCE, CashCheck::accountsInDoubt)
-                    .contains(lender.accountId());
-            world.tally().skipped(CHECK);
+            isRecovering = world.quiet().unalignedIds(JournalFeed.FINANCE).contains(lender.accountId());
+            world.tally().excused(CHECK);
         } else {
             requireAtLeast(lender, gainMicros, lenderFloorMicros);
         }

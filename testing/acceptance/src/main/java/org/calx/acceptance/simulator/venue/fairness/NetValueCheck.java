@@ -19,6 +19,7 @@ import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.Quiet;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
@@ -47,18 +48,16 @@ record NetValueCheck(World world, Machines machines) implements Check {
         if (!world.incidents().isHealthy()) {
             return;
         }
-        boolean isCalm = world.incidents().since(world.now().minus(Duration.ofMinutes(1))).stream()
-                .allMatch(fault -> world.incidents().endOf(fault).equals(Instant.MAX));
+        boolean isRecovering = world.incidents().since(world.now().minus(Quiet.RECOVERY)).stream()
+                .anyMatch(fault -> !world.incidents().endOf(fault).equals(Instant.MAX));
         YearMonth month = YearMonth.from(world.today());
         Map<String, Long> beforeMicros = valuesMicros();
         act.run();
         world.venue().runFor(EFFECT_TIME);
         // Values also change while the venue catches up after a repair, and when its curve moves on by a month.
-        if (!isCalm || !month.equals(YearMonth.from(world.today()))) {
-            world.tally().skipped(ACT);
+        if (!world.tally().judgesUnless(ACT, isRecovering || !month.equals(YearMonth.from(world.today())))) {
             return;
         }
-        world.tally().judged(ACT);
         valuesMicros().forEach((subject, micros) -> {
             long oldMicros = beforeMicros.getOrDefault(subject, micros);
             if (Math.abs(micros - oldMicros) > DRIFT_MICROS + Math.abs(oldMicros) / DRIFT_ONE_IN) {

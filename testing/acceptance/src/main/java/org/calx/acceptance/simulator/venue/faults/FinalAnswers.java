@@ -53,7 +53,8 @@ final class FinalAnswers implements Check {
     public void onCall(Call call) {
         if (!call.isOk()
                 && "internal_server_error".equals(call.error().error())
-                && world.incidents().isHealthy()) {
+                && world.tally()
+                        .judgesUnless("internal-error", !world.incidents().isHealthy())) {
             world.violate(Promise.ANSWER_IS_FINAL, "internal-error", call.toString(), call.method());
         }
         if (call.customer() == null) {

@@ -70,11 +70,13 @@ final class StatusCheck implements Check {
 
     /** Blames a part only for what it did while no fault was open. */
     private void checkParts() {
-        Stream.concat(
-                        parts.exits().stream().skip(seenExits),
-                        parts.errors().stream().skip(seenErrors))
-                .filter(line -> !isDisturbed && parts.ofVenue().stream().anyMatch(line::startsWith))
-                .forEach(line -> world.violate(Promise.STATUS_IS_TRUE, "part-fails", line, line.split("[ :]")[0]));
+        if (world.tally().judgesUnless("part-fails", isDisturbed)) {
+            Stream.concat(
+                            parts.exits().stream().skip(seenExits),
+                            parts.errors().stream().skip(seenErrors))
+                    .filter(line -> parts.ofVenue().stream().anyMatch(line::startsWith))
+                    .forEach(line -> world.violate(Promise.STATUS_IS_TRUE, "part-fails", line, line.split("[ :]")[0]));
+        }
         seenExits = parts.exits().size();
         seenErrors = parts.errors().size();
         isDisturbed = !world.incidents().isHealthy();

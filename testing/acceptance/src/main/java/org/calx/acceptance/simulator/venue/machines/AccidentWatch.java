@@ -100,9 +100,6 @@ record AccidentWatch(Scene scene) implements Check {
         scene.history
                 .calls("run_batch")
                 .filter(call -> call.isOk() && call.params().has("budget"))
-                .filter(call -> scene.history
-                        .faults(call.time().getEpochSecond(), scene.nowS())
-                        .noneMatch(History::isLoss))
                 .forEach(this::checkBudget);
     }
 
@@ -113,13 +110,15 @@ record AccidentWatch(Scene scene) implements Check {
                 .all()
                 .filter(lease -> lease.use.jobId == jobId)
                 .toList();
-        if (leases.stream().anyMatch(lease -> scene.history
+        boolean wasRaised = leases.stream().anyMatch(lease -> scene.history
                 .callsOn(lease.id, "set_renewal", "extend")
                 .findAny()
-                .isPresent())) {
+                .isPresent());
+        boolean wasLost =
+                scene.history.faults(call.time().getEpochSecond(), scene.nowS()).anyMatch(History::isLoss);
+        if (!scene.judgesUnless(OVERSPENT, wasRaised || wasLost)) {
             return;
         }
-        scene.world.tally().judged(OVERSPENT);
         long billedMicros = leases.stream()
                 .mapToLong(lease -> lease.billedMicros - lease.addedTaxMicros)
                 .sum();

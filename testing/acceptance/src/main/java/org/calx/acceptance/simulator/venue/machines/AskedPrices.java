@@ -24,7 +24,7 @@ record AskedPrices(Scene scene) implements Check {
 
     @Override
     public void onCall(Call call) {
-        if (call.did(Scene.GRID + "answer_tender") && call.params().has("price") && hasOneRate()) {
+        if (call.did(Scene.GRID + "answer_tender") && call.params().has("price")) {
             call.result()
                     .get("answers")
                     .forEach(answer -> compare(
@@ -36,7 +36,7 @@ record AskedPrices(Scene scene) implements Check {
 
     @Override
     public void onCommit(String service, Transaction sql, List<PostedEntry> entries) {
-        if (JournalFeed.GRID.equals(service) && hasOneRate()) {
+        if (JournalFeed.GRID.equals(service)) {
             scene.store.leases.changes().stream()
                     .filter(change -> change.before() == null)
                     .map(Mirror.Change::after)
@@ -44,10 +44,6 @@ record AskedPrices(Scene scene) implements Check {
                     .filter(lease -> lease.contractId == 0 && !lease.isTraded && !lease.hasOfferPrice)
                     .forEach(this::checkRental);
         }
-    }
-
-    private boolean hasOneRate() {
-        return TaxArea.rateChangeS(scene.world.setup()).isEmpty();
     }
 
     private void checkRental(Lease lease) {
@@ -65,8 +61,8 @@ record AskedPrices(Scene scene) implements Check {
     }
 
     private void compare(String subject, long priceMicros, BigDecimal asked) {
-        scene.world.tally().judged(CHECK);
-        if (priceMicros != ShownTerms.micros(asked)) {
+        boolean hasTwoRates = TaxArea.rateChangeS(scene.world.setup()).isPresent();
+        if (scene.judgesUnless(CHECK, hasTwoRates) && priceMicros != ShownTerms.micros(asked)) {
             scene.violate(
                     Promise.QUOTE_IS_KEPT,
                     CHECK,

@@ -75,11 +75,11 @@ record Bills(Scene scene) implements Check {
         Lease lease = deal.stored();
         long dueS = scene.nowS() - MAX_SETTLING_S;
         boolean isLate = deal.isOfMachines() ? lease.settledS < dueS : lease.endS < dueS;
-        if (isLate
-                && lease.isOpen()
+        if (lease.isOpen()
                 && lease.dispute == null
-                && lease.payableAtS < dueS + Draws.DAY_S
-                && scene.history.wasCalm(dueS, scene.nowS())) {
+                && scene.judgesIfCalm("rent-overdue", dueS, scene.nowS())
+                && isLate
+                && lease.payableAtS < dueS + Draws.DAY_S) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "rent-overdue",

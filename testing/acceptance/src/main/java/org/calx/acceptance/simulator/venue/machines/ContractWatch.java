@@ -30,7 +30,8 @@ record ContractWatch(Scene scene) implements Check {
     /** Compares a contract that has just been signed with the answer that its buyer accepted. */
     void onSigned(JsonNode answer, JsonNode contract) {
         announceMonths(contract);
-        if (!"active".equals(contract.get("state").asString()) || !scene.history.wasCalm(scene.nowS(), scene.nowS())) {
+        if (!"active".equals(contract.get("state").asString())
+                || !scene.judgesIfCalm("contract-differs-from-answer", scene.nowS(), scene.nowS())) {
             return;
         }
 
@@ -69,7 +70,8 @@ record ContractWatch(Scene scene) implements Check {
                         .all()
                         .filter(lease -> lease.contract() == contract.id)
                         .allMatch(lease -> scene.deals.of(lease.id).contested.isEmpty());
-        if (hasDelivered && contract.defaulter == null && (damagesMicros > 0 || contract.cureDueS != 0)) {
+        if (scene.judgesUnless("blameless-provider-pays", !hasDelivered || contract.defaulter != null)
+                && (damagesMicros > 0 || contract.cureDueS != 0)) {
             scene.violate(
                     Promise.NOBODY_PAYS_FOR_ANOTHER,
                     "blameless-provider-pays",

@@ -58,9 +58,8 @@ final class DeadlineWatch implements Check {
 
     @Override
     public void daily() {
-        if (scene.history.wasCalm(scene.nowS(), scene.nowS())) {
-            open.removeIf(each -> each.job.owner().hasLeft() || scene.nowS() > each.dueS && isOver(each));
-        }
+        open.removeIf(each -> each.job.owner().hasLeft()
+                || scene.nowS() > each.dueS && scene.judges("deadline-jobs", each.job) && isOver(each));
     }
 
     private boolean isOver(Promised promised) {
@@ -79,7 +78,7 @@ final class DeadlineWatch implements Check {
         }
         boolean isOnTime = scene.runsOf(job.program()).stream()
                 .anyMatch(run -> run.state() == Run.State.EXITED && run.endS() <= promised.dueS);
-        if (!isOnTime && !isExcused(promised, view)) {
+        if (scene.judgesUnless("deadline-missed", !isOnTime && isExcused(promised, view)) && !isOnTime) {
             scene.violate(Promise.QUOTE_IS_KEPT, "deadline-missed", job, "is late: " + view);
         }
         return !JobUsers.isOpen(view);

@@ -78,10 +78,8 @@ record DeliveredHours(Scene scene) implements Check {
                 - overrunUnitS(deal, toS)
                 - slackS
                 - lease.usedS();
-        if (unpaidS > 0
-                && !hasUnsentReports(lease)
-                && scene.history.wasCalm(scene.nowS(), scene.nowS())
-                && unpaidS > listedUnitS(deal, fromS, toS)) {
+        boolean isReported = isReported(deal);
+        if (isReported && unpaidS > 0 && unpaidS > listedUnitS(deal, fromS, toS)) {
             String[] causes = scene.history.circumstances(fromS, toS);
             scene.violate(
                     causes.length == 0 ? Promise.HOURS_ARE_PAID_AND_USABLE : Promise.NOBODY_PAYS_FOR_ANOTHER,
@@ -91,15 +89,24 @@ record DeliveredHours(Scene scene) implements Check {
                     causes);
         }
 
-        if (faults == 0 && !scene.isOfJob(lease)) {
-            checkUsable(deal, toS, slackS);
+        if (!scene.isOfJob(lease)) {
+            checkUsable(deal, toS, slackS, faults > 0);
         }
-        checkOverrun(deal, slackS);
+        checkOverrun(deal, slackS, isReported);
         scene.world.tally().judged("delivered-hours");
     }
 
+    /** Returns whether the venue must know all of a lease's hours by now. */
+    private boolean isReported(Deal deal) {
+        if (hasUnsentReports(deal.view)) {
+            scene.world.tally().excused(UNPAID);
+            return false;
+        }
+        return scene.judges(UNPAID, deal.stored());
+    }
+
     /** The venue pays for the hours that ran on because it was away, unless buyer and provider could have arranged them. */
-    private void checkOverrun(Deal deal, long slackS) {
+    private void checkOverrun(Deal deal, long slackS, boolean isReported) {
         long ranUnitS = overrunUnitS(deal, scene.nowS());
         long paidUnitS = deal.postedUnitS(GridEntryType.OUTAGE_USAGE);
         Customer provider = scene.clusters.named(deal.view.provider()).orElseThrow().owner;
@@ -108,10 +115,9 @@ record DeliveredHours(Scene scene) implements Check {
                 || scene.history
                         .calls("admit_provider")
                         .anyMatch(call -> call.params().get("account_id").asInt() == provider.accountId());
-        boolean isDue = !mayBeArranged
-                && !hasUnsentReports(deal.view)
-                && scene.history.wasCalm(scene.nowS(), scene.nowS())
-                && scene.history.faults(deal.view.startS(), deal.view.endS()).noneMatch(History::isLoss);
+        boolean wasLost =
+                scene.history.faults(deal.view.startS(), deal.view.endS()).anyMatch(History::isLoss);
+        boolean isDue = isReported && scene.judgesUnless("wrong-outage-hours", mayBeArranged || wasLost);
         if (paidUnitS - paidForLendersUnitS(deal) > ranUnitS + slackS
                 || isDue && Math.min(paidUnitS, paidTwiceUnitS(deal)) > slackS
                 || isDue && paidUnitS + paidUnderWorkloadsUnitS(deal) < ranUnitS - slackS) {
@@ -206,7 +212,7 @@ record DeliveredHours(Scene scene) implements Check {
         return sum;
     }
 
-    private void checkUsable(Deal deal, long toS, long slackS) {
+    private void checkUsable(Deal deal, long toS, long slackS, boolean hadFault) {
         Lease lease = deal.stored();
         boolean hasFailed = lease.placements.stream()
                 .anyMatch(node -> scene.wasDown(scene.store.clusters.get(node.clusterId).name, lease.startS, toS));
@@ -217,7 +223,7 @@ record DeliveredHours(Scene scene) implements Check {
                         .sum()
                 : lease.units * (toS - lease.startS);
         long deliveredS = deliveredUnitS(deal, lease.startS, toS);
-        if (!hasFailed && deliveredS < soldS - slackS) {
+        if (scene.judgesUnless("sold-hours-unusable", hadFault || hasFailed) && deliveredS < soldS - slackS) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "sold-hours-unusable",

@@ -134,7 +134,8 @@ final class FileWatch implements Check {
                         .incidents()
                         .since(Instant.ofEpochSecond(job.submittedS()), Incident.Kind.FULL_DISK)
                         .isEmpty();
-        if (!log.contains(job.program().mark()) && !wasDiskFull) {
+        if (scene.judgesUnless("log-lost", wasDiskFull)
+                && !log.contains(job.program().mark())) {
             lose("log-lost", saved, "has the log " + log);
         }
         List<String> outputs = job.hasOutputs() ? download(job, job.status()) : saved.lines;

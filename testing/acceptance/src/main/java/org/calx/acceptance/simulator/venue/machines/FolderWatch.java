@@ -19,20 +19,24 @@ record FolderWatch(Scene scene) implements Check {
     @Override
     public void daily() {
         long nowS = scene.nowS();
-        if (!scene.history.wasCalm(nowS - UPLOAD_S, nowS)) {
-            return;
+        for (Cluster cluster : scene.clusters.listed()) {
+            Truth truth = cluster.engine.truth();
+            boolean hasWorked = scene.history.wasCalm(nowS - UPLOAD_S, nowS)
+                    && cluster.agent.isOn()
+                    && !truth.wasDown(nowS - UPLOAD_S, nowS);
+            truth.wipedFolders.stream()
+                    .filter(wiped -> wiped.atS() + UPLOAD_S < nowS && nowS < wiped.atS() + KEPT_S - Draws.HOUR_S)
+                    .toList()
+                    .forEach(wiped -> buyer(wiped.leaseId()).ifPresent(buyer -> {
+                        if (scene.judgesUnless("folder-lost", !hasWorked || wasLost(wiped))) {
+                            verify(wiped, buyer);
+                        }
+                    }));
         }
-        scene.clusters.listed().stream()
-                .filter(cluster -> cluster.agent.isOn())
-                .map(cluster -> cluster.engine.truth())
-                .filter(truth -> !truth.wasDown(nowS - UPLOAD_S, nowS))
-                .flatMap(truth -> truth.wipedFolders.stream())
-                .filter(wiped -> scene.history
-                        .faults(wiped.atS(), wiped.atS() + UPLOAD_S)
-                        .noneMatch(History::isLoss))
-                .filter(wiped -> wiped.atS() + UPLOAD_S < nowS && nowS < wiped.atS() + KEPT_S - Draws.HOUR_S)
-                .toList()
-                .forEach(wiped -> buyer(wiped.leaseId()).ifPresent(buyer -> verify(wiped, buyer)));
+    }
+
+    private boolean wasLost(Truth.WipedFolder wiped) {
+        return scene.history.faults(wiped.atS(), wiped.atS() + UPLOAD_S).anyMatch(History::isLoss);
     }
 
     /** Empty if the lease is no rental, was given away or lost with the venue's history, or its buyer has given the files up. */

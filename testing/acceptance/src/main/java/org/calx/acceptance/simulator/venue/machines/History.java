@@ -15,6 +15,7 @@ import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
 import org.calx.acceptance.simulator.venue.story.Incident;
+import org.calx.acceptance.simulator.venue.story.Quiet;
 import org.calx.acceptance.simulator.venue.story.World;
 import tools.jackson.databind.JsonNode;
 
@@ -32,8 +33,7 @@ final class History implements Check {
     private static final String NEEDED_PARTS = Incident.VENUE + "|" + GRID_PART + "|node.*|gateway.*";
     private static final Duration LONG = Duration.ofHours(18);
 
-    /** Agents and services need some time after a repair. */
-    private static final long RECOVERY_S = 300;
+    private static final long RECOVERY_S = Quiet.RECOVERY.toSeconds();
 
     private final World world;
     private final Map<String, List<Call>> calls = new TreeMap<>();
@@ -87,6 +87,7 @@ final class History implements Check {
                 .anyMatch(fault -> isLoss(fault) && fault.lostSince().getEpochSecond() <= atS);
     }
 
+    /** Whether no such fault touches an interval. A check that would judge nothing otherwise counts that in the tally. */
     boolean wasCalm(long fromS, long toS) {
         return faults(fromS, toS).findAny().isEmpty();
     }
@@ -146,7 +147,7 @@ final class History implements Check {
         }
         if (world.incidents().since(Instant.ofEpochSecond(sinceS)).stream()
                 .anyMatch(each -> isLoss(each) || each.erased(HOME_PART, each.lostSince()))) {
-            world.tally().skipped(NOTIFICATIONS);
+            world.tally().excused(NOTIFICATIONS);
             return true;
         }
         JsonNode page = customer.api().read("private/home.get_notifications", "'count': 200");

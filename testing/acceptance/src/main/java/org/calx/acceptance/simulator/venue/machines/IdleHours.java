@@ -37,7 +37,10 @@ record IdleHours(Scene scene) implements Check {
             truth.wastes.stream()
                     .filter(waste -> waste.toS() - waste.fromS() > LAG_S
                             && isAvoidable(waste)
-                            && !truth.wasDown(waste.fromS(), waste.toS()))
+                            && scene.judgesUnless(
+                                    "bought-beside-idle-hours",
+                                    !scene.history.wasCalm(waste.fromS(), waste.toS())
+                                            || truth.wasDown(waste.fromS(), waste.toS())))
                     .forEach(waste -> scene.violate(
                             Promise.HOURS_ARE_PAID_AND_USABLE,
                             "bought-beside-idle-hours",
@@ -54,7 +57,6 @@ record IdleHours(Scene scene) implements Check {
         return paying != null
                 && idle != null
                 && (paying.tier() != Tier.GUARANTEED || idle.tier() == Tier.GUARANTEED)
-                && scene.history.wasCalm(waste.fromS(), waste.toS())
                 && scene.history
                         .callsOn(waste.payingId(), "extend", "transfer_lease")
                         .findAny()

@@ -120,8 +120,9 @@ final class InstanceWatch implements Check {
                 .filter(disk -> disk.files.contains(box.program.mark()))
                 .max(Comparator.comparingLong(disk -> disk.createdS))
                 // A disk that has come or gone in a lost time is an open item.
-                .filter(disk -> !scene.history.wasLost(disk.createdS)
-                        && (disk.exists() || !scene.history.wasLost(disk.deletedS)))
+                .filter(disk -> scene.judgesUnless(
+                        "disks",
+                        scene.history.wasLost(disk.createdS) || !disk.exists() && scene.history.wasLost(disk.deletedS)))
                 .ifPresent(disk -> checkDisk(
                         box,
                         disk,
@@ -164,9 +165,8 @@ final class InstanceWatch implements Check {
         // A disk that grows or moves gets a new lease.
         long keptS = Math.max(0, toS - Math.max(disk.createdS, lease.startS()));
         long excessS = lease.usedS() / lease.gpus() - keptS;
-        boolean wasInReach = scene.history.wasCalm(disk.createdS, toS)
-                && !scene.wasDown(lease.provider(), disk.createdS, toS)
-                && disk.exists();
+        boolean wasInReach =
+                disk.exists() && scene.judgesIfCalm("wrong-disk-time", lease.provider(), disk.createdS, toS);
         if (excessS > Draws.HOUR_S || wasInReach && excessS < -Draws.DAY_S / 2) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
@@ -182,8 +182,7 @@ final class InstanceWatch implements Check {
         long sinceS = scene.nowS() - Draws.HOUR_S;
         if ("running".equals(state)
                 && last.endS() < sinceS
-                && scene.history.wasCalm(sinceS, scene.nowS())
-                && !scene.wasDown(provider, sinceS, scene.nowS())) {
+                && scene.judgesIfCalm("instance-not-restarted", provider, sinceS, scene.nowS())) {
             scene.violate(
                     Promise.WORK_KEEPS_RUNNING, "instance-not-restarted", box, "is shown as running, and does not run");
         }
@@ -197,14 +196,8 @@ final class InstanceWatch implements Check {
             return;
         }
         String message = box.view.path("message").asString("");
-        boolean isOwnWish = scene.history
-                        .callsOn(lease.id, "release", "set_renewal", "set_autostop", "transfer_lease")
-                        .findAny()
-                        .isPresent()
-                || scene.history
-                        .calls("cancel_job")
-                        .anyMatch(call -> call.params().get("job_id").asLong() == last.key.jobId());
-        if (isOwnWish) {
+        if (isOwnWish(lease, last)) {
+            scene.world.tally().excused("instance-stopped");
             return;
         }
         if (!hasHeardOfDisk(box, lease)) {
@@ -228,13 +221,24 @@ final class InstanceWatch implements Check {
                         > ShownTerms.micros(box.view.get("budget").decimalValue())
                 || box.endsWithOwnHours && lease.use.isOwnHoursOnly
                 || scene.limits.wereMet(lease);
-        if (!isAsQuoted && !hasMissedRenewal(provider, lease.endS)) {
+        if (scene.judgesUnless("instance-stopped", !isAsQuoted && hasMissedRenewal(provider, lease.endS))
+                && !isAsQuoted) {
             scene.violate(
                     Promise.WORK_KEEPS_RUNNING,
                     "instance-stopped",
                     box,
                     "stopped within its limits, and stays stopped: " + message);
         }
+    }
+
+    private boolean isOwnWish(Lease lease, Execution last) {
+        return scene.history
+                        .callsOn(lease.id, "release", "set_renewal", "set_autostop", "transfer_lease")
+                        .findAny()
+                        .isPresent()
+                || scene.history
+                        .calls("cancel_job")
+                        .anyMatch(call -> call.params().get("job_id").asLong() == last.key.jobId());
     }
 
     /** Whether a short fault has hit the one moment at which skipped time lets a lease renew. */

@@ -30,9 +30,6 @@ final class JobWatch implements Check {
     /** How long an agent takes to follow the venue, at most. */
     private static final long LAG_S = 120;
 
-    /** Notifications are collected every few seconds, so a job that has only just failed is judged the next evening. */
-    private static final long NOTICE_LAG_S = 10;
-
     /** How long a job waits for its volume, also if its lease starts later. */
     private static final long MAX_WAIT_S = 7 * Draws.DAY_S;
 
@@ -60,8 +57,7 @@ final class JobWatch implements Check {
                         && lease.resalePrice().isEmpty()
                         && !scene.isOfJob(lease))
                 .filter(lease -> lease.startS() < nowS - LAG_S && lease.endS() >= nowS + hours * Draws.HOUR_S)
-                .filter(lease -> !scene.wasDown(lease.provider(), lease.startS(), nowS)
-                        && scene.history.wasCalm(lease.startS(), nowS)
+                .filter(lease -> scene.judgesIfCalm(IDLE_HOURS, lease.provider(), lease.startS(), nowS)
                         && takesNewWork(lease)
                         && isIdle(lease)
                         && !hasNewNeighbour(turn, lease))
@@ -131,29 +127,34 @@ final class JobWatch implements Check {
     /** Goes on with the jobs whose runs the store still knows. Lost ones are open items. */
     @Override
     public void onStoreBack(String service, List<PostedEntry> lost) {
-        open.removeIf(job -> scene.store.jobs.get(job.jobId()) == null
+        for (Workload job : open.stream().filter(this::wasLost).toList()) {
+            open.remove(job);
+            scene.world.tally().excused("jobs");
+        }
+    }
+
+    private boolean wasLost(Workload job) {
+        return scene.store.jobs.get(job.jobId()) == null
                 || scene.runsOf(job.program()).stream()
                         .anyMatch(run -> scene.history.wasLost(run.startS)
-                                || !run.isRunning() && scene.history.wasLost(run.endS())));
+                                || !run.isRunning() && scene.history.wasLost(run.endS()));
     }
 
     @Override
     public void daily() {
-        if (scene.history.wasCalm(scene.nowS(), scene.nowS())) {
-            open.removeIf(job -> job.owner().hasLeft() || isOver(job));
-        }
+        open.removeIf(job -> job.owner().hasLeft() || scene.judges("jobs", job) && isOver(job));
     }
 
     private boolean isOver(Workload job) {
         JsonNode status = job.status();
-        scene.world.tally().judged("jobs");
+
         JsonNode view = status.get("job");
         JobState state = ApiJson.MAPPER.treeToValue(view.get("state"), JobState.class);
         List<Execution> runs = scene.runsOf(job.program());
         Deal deal = scene.deals.of(view.get("lease_id").asLong());
         if (runs.size() > 1
                 && runs.getFirst().endS() - runs.getFirst().startS > LAG_S
-                && scene.history.wasCalm(runs.getFirst().startS, runs.getFirst().startS)
+                && scene.judgesIfCalm("job-interruption", runs.getFirst().startS, runs.getFirst().startS)
                 && !scene.history.hasHeardOfInterruption(job.owner(), job.submittedS())) {
             scene.violate(
                     Promise.WORK_KEEPS_RUNNING, "owner-not-notified", job, "started again without a notification");
@@ -165,9 +166,7 @@ final class JobWatch implements Check {
         }
         if (state == JobState.FAILED
                 && !scene.history.hasHeard(job.owner(), "job_ended", job.jobId(), job.submittedS())) {
-            if (scene.store.jobs.get(job.jobId()).endedS > scene.nowS() - NOTICE_LAG_S) {
-                return false;
-            }
+
             scene.violate(Promise.WORK_KEEPS_RUNNING, "owner-not-notified", job, "failed without a notification");
         }
         Execution last = runs.isEmpty() ? null : runs.getLast();
@@ -185,8 +184,8 @@ final class JobWatch implements Check {
             checkCutShort(job, state, view, last, deal);
         } else if (state == JobState.FAILED
                 && deal.view != null
-                && !hasWaitedInVain(job, deal.stored())
-                && !hadBrokenGpus(job, deal)) {
+                && scene.judgesUnless(
+                        "job-cannot-start", hasWaitedInVain(job, deal.stored()) || hadBrokenGpus(job, deal))) {
             scene.violate(
                     Promise.HOURS_ARE_PAID_AND_USABLE,
                     "job-cannot-start",
@@ -227,8 +226,7 @@ final class JobWatch implements Check {
         long sinceS = scene.nowS() - Draws.DAY_S / 2;
         if (deal.view == null
                 || job.submittedS() > sinceS
-                || !scene.history.wasCalm(sinceS, scene.nowS())
-                || scene.wasDown(deal.view.provider(), sinceS, scene.nowS())) {
+                || !scene.judgesIfCalm("job-stuck", deal.view.provider(), sinceS, scene.nowS())) {
             return;
         }
         boolean hasRested =
@@ -246,6 +244,13 @@ final class JobWatch implements Check {
                     "is %s, and its working machines have been idle for half a day: %s"
                             .formatted(state, view.get("message")));
         }
+    }
+
+    private boolean isOwnWish(Workload job, Deal deal, long endS) {
+        return scene.history
+                .callsOf(job.owner(), "cancel_job", "release")
+                .anyMatch(call ->
+                        Math.abs(call.time().getEpochSecond() - endS) < LAG_S || isDelayedWish(call, job, deal));
     }
 
     /** Whether a call ended this job during a fault, so that its agent heard of that later. */
@@ -291,15 +296,12 @@ final class JobWatch implements Check {
             return;
         }
         long endS = last.endS();
-        boolean isOwnWish = scene.history
-                .callsOf(job.owner(), "cancel_job", "release")
-                .anyMatch(call ->
-                        Math.abs(call.time().getEpochSecond() - endS) < LAG_S || isDelayedWish(call, job, deal));
-        if (isOwnWish
+        boolean isExcused = isOwnWish(job, deal, endS)
                 || hasGivenHoursAway(job, deal, endS)
                 || lease.tier() == Tier.SPOT
                 || !scene.history.wasCalm(Math.min(endS, lease.endS()), endS)
-                || view.get("attempt").asInt() > last.key.attempt()) {
+                || view.get("attempt").asInt() > last.key.attempt();
+        if (!scene.judgesUnless("job-cut-short", isExcused)) {
             return;
         }
         if (endS < Math.max(lease.endS(), lease.startS() + job.limitS()) - LAG_S) {

@@ -49,8 +49,9 @@ final class LostDiskWatch implements Check {
                         .anyMatch(mark -> mark.endsWith(" " + view.get("name").asString())))
                 .toList();
         return List.of("running", "stopped").contains(view.get("state").asString())
-                && !scene.wasDown(view.path("provider").asString(""), sinceS, scene.nowS())
                 && !disks.isEmpty()
+                && scene.judgesUnless(
+                        "disk-missing", scene.wasDown(view.path("provider").asString(""), sinceS, scene.nowS()))
                 && disks.stream().allMatch(disk -> disk.deletedS < sinceS);
     }
 

@@ -18,6 +18,7 @@ import org.calx.acceptance.simulator.venue.rent.GridAmounts;
 import org.calx.acceptance.simulator.venue.rent.GridStore;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Rows;
 import org.calx.acceptance.simulator.venue.story.Setup;
@@ -25,6 +26,7 @@ import org.calx.acceptance.simulator.venue.story.Trait;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.grid.api.Renting.LeaseView;
+import org.calx.grid.money.journal.GridDeals;
 import org.calx.grid.state.Lease;
 import org.calx.service.method.ApiJson;
 
@@ -100,6 +102,31 @@ final class Scene {
 
     long nowS() {
         return world.now().getEpochSecond();
+    }
+
+    /** Returns whether nothing is under way for a lease, and counts the check's case as judged or postponed. */
+    boolean judges(String check, Lease lease) {
+        return world.quiet().judges(check, JournalFeed.GRID, GridDeals.of(lease));
+    }
+
+    /** Returns whether nothing is under way for a job, and counts the check's case as judged or postponed. */
+    boolean judges(String check, Workload job) {
+        return world.quiet().judges(check, JournalFeed.GRID, GridStore.jobDeal(job.jobId()));
+    }
+
+    /** Counts a case as excused or as judged, and returns whether it is to be judged. */
+    boolean judgesUnless(String check, boolean isExcused) {
+        return world.tally().judgesUnless(check, isExcused);
+    }
+
+    /** Returns whether the market had no fault in an interval, and counts the check's case as judged or excused. */
+    boolean judgesIfCalm(String check, long fromS, long toS) {
+        return judgesUnless(check, !history.wasCalm(fromS, toS));
+    }
+
+    /** Returns whether neither the market nor a provider had a fault in an interval, and counts the case as judged or excused. */
+    boolean judgesIfCalm(String check, String cluster, long fromS, long toS) {
+        return judgesUnless(check, !history.wasCalm(fromS, toS) || wasDown(cluster, fromS, toS));
     }
 
     /** Whether today is one of every so many days, among which is the story's last. */

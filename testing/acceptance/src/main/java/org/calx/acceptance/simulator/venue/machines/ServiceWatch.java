@@ -43,8 +43,8 @@ record ServiceWatch(Scene scene) implements Check {
             boolean hasRun = scene.executions()
                     .anyMatch(run -> run.key.jobId() == replica.get("job_id").asLong() && run.endS() > sinceS);
             if ("ready".equals(replica.get("state").asString())
-                    && !hasRun
-                    && scene.history.wasCalm(sinceS, scene.nowS())) {
+                    && scene.judgesIfCalm("replica-not-replaced", sinceS, scene.nowS())
+                    && !hasRun) {
                 scene.violate(
                         Promise.WORK_KEEPS_RUNNING,
                         "replica-not-replaced",

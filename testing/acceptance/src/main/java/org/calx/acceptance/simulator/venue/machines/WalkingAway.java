@@ -20,11 +20,9 @@ record WalkingAway(Scene scene) {
         if (deal.stored().endS >= before.endS() || before.state() == LeaseState.PENDING) {
             return;
         }
-        if (!scene.history.wasCalm(scene.nowS(), scene.nowS())) {
-            scene.world.tally().skipped("shown-fee");
+        if (!scene.judgesIfCalm("shown-fee", scene.nowS(), scene.nowS())) {
             return;
         }
-        scene.world.tally().judged("shown-fee");
         BigDecimal fee = Money.ofMicros(GridStore.sumMicros(
                 scene.store
                         .entries(GridEntryType.RELEASE_FEE, deal.stored())
@@ -42,7 +40,10 @@ record WalkingAway(Scene scene) {
                         .callsOn(leaseId, "extend")
                         .anyMatch(extension -> extension.params().get("end_s").asLong() == before.endS()
                                 && scene.history.wasCalm(extension.time().getEpochSecond(), scene.nowS()));
-        if (fee.signum() == 0 && isCommitted && before.tier() != Tier.SPOT && !hasExcuse(before)) {
+        if (isCommitted
+                && before.tier() != Tier.SPOT
+                && scene.judgesUnless("leaving-is-free", hasExcuse(before))
+                && fee.signum() == 0) {
             scene.violate(
                     Promise.MISBEHAVING_DOES_NOT_PAY,
                     "leaving-is-free",

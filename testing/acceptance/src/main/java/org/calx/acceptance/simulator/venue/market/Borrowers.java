@@ -62,6 +62,7 @@ record Borrowers(Board board, Finance finance) {
                 Finance.action("loan.stages", 0.08, turn -> asOwner(turn, (borrower, _) -> drawInStages(borrower))),
                 Finance.action("loan.hedge", 0.12, this::hedgeOnCredit),
                 Finance.action("loan.default", 0.08, this::walkAway),
+                Action.of("default.with-cash", 0.04, turn -> asOwner(turn, (borrower, _) -> neglectOneLoan(borrower))),
                 Finance.action(
                         "title.give", 0.05, turn -> asOwner(turn, this::giveTitle), "transfer_title", "retire_title"),
                 Finance.action(
@@ -221,6 +222,15 @@ record Borrowers(Board board, Finance finance) {
                             lender,
                             request(borrower, 1, BigDecimal.ZERO, covenant("ltv", 0, 1, "default")))));
             new Insurers(board, finance).tieUpCash(borrower, turn.amount(100, 2_000));
+            borrower.customer().allow("finance", BigDecimal.ZERO);
+        });
+    }
+
+    /** Takes a sound loan and one whose covenant cannot be met, and lets nothing be collected although it has the cash for both. */
+    private void neglectOneLoan(Turn borrower) {
+        borrower.other().map(borrower::as).ifPresent(lender -> {
+            start(borrower, lender, request(borrower, 1, BigDecimal.ZERO, covenant("ltv", 1, 1, "trap_cash")));
+            start(borrower, lender, request(borrower, 1, BigDecimal.ZERO, covenant("ltv", 0, 1, "default")));
             borrower.customer().allow("finance", BigDecimal.ZERO);
         });
     }

@@ -99,6 +99,7 @@ final class DefaultDesk implements Check {
             estates.checkAllEnded();
             world.venue().runFor(LIQUIDATION_ROUND);
         }
+        world.quiet().await();
     }
 
     private void auction(Customer defaulter) {

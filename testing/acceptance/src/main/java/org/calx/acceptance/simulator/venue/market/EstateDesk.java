@@ -15,6 +15,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The operator's handling of defaults towards all creditors. Each must reach its lenders, pay by rank, and end. */
 record EstateDesk(World world, Board board) {
+    private static final String PROPORTION = "default-takes-too-much";
     private static final long PATIENCE_S = Duration.ofDays(2).toSeconds();
 
     /** The finance service takes one step a minute. */
@@ -62,13 +63,16 @@ record EstateDesk(World world, Board board) {
         world.operate("default", "declare", "--account", id);
         endPositions(defaulter);
         world.venue().runFor(DECISION);
-        List<JsonNode> called = rows(Finance.read(defaulter, "get_loans"), "state", "defaulted").stream()
-                .filter(loan -> !rows(loans, "id", loan.get("id")).isEmpty())
+        // A loan that falls due is repaid at once if the cash suffices.
+        List<JsonNode> standing = activeLoans(defaulter);
+        List<JsonNode> called = loans.stream()
+                .map(loan -> loan.get("id"))
+                .filter(loanId -> rows(standing, "id", loanId).isEmpty())
                 .toList();
-        if (mustStand && !called.isEmpty()) {
+        if (!loans.isEmpty() && world.tally().judgesUnless(PROPORTION, !mustStand) && !called.isEmpty()) {
             world.violate(
                     Promise.NOBODY_PAYS_FOR_ANOTHER,
-                    "default-takes-too-much",
+                    PROPORTION,
                     "%s could pay what was overdue, but its default has made these loans due: %s"
                             .formatted(defaulter, called));
         }

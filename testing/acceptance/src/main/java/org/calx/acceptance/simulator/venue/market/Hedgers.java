@@ -78,12 +78,16 @@ final class Hedgers {
             @Override
             public void daily() {
                 hedges.removeIf(hedge -> hedge.customer.hasLeft()
-                        || world.incidents().erased(Incident.VENUE, hedge.time)
-                        || !board.isWithinStress()
-                        || board.wasTornUpSince(hedge.future, hedge.time)
+                        || !world.tally().judgesUnless("hedge-price", isLifted(world, hedge))
                         || !goesOn(world, hedge));
             }
         };
+    }
+
+    private boolean isLifted(World world, Hedge hedge) {
+        return world.incidents().erased(Incident.VENUE, hedge.time)
+                || !board.isWithinStress()
+                || board.wasTornUpSince(hedge.future, hedge.time);
     }
 
     /** Checks a hedge, and says whether its promise still runs. */

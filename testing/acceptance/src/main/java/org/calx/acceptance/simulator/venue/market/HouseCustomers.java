@@ -164,8 +164,9 @@ final class HouseCustomers {
         return new Check() {
             @Override
             public void daily() {
-                holders.removeIf(
-                        holder -> holder.customer.hasLeft() || world.incidents().erased(Incident.VENUE, holder.since));
+                holders.removeIf(holder -> holder.customer.hasLeft()
+                        || !world.tally()
+                                .judgesUnless("capped-hedge", world.incidents().erased(Incident.VENUE, holder.since)));
                 for (Holder holder : holders) {
                     JsonNode summary = holder.customer.summary();
                     if (summary.hasNonNull("margin_call")

@@ -112,7 +112,7 @@ final class MakerWatch {
     /** Gives the maker time to react, and then judges what it has done. */
     void judge() {
         world.venue().runFor(REACTION);
-        if (!world.incidents().isHealthy()) {
+        if (!world.tally().judgesUnless("makers", !world.incidents().isHealthy())) {
             return;
         }
         read();

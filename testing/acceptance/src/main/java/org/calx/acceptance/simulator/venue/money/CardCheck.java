@@ -72,11 +72,9 @@ record CardCheck(
     @Override
     public void daily() {
         payUnreturnedCredit();
-        if (hasUnansweredHold()) {
-            world.tally().skipped("card-credit");
+        if (!world.quiet().judges("card-credit", JournalFeed.GRID, Cards.ACCOUNT_ID)) {
             return;
         }
-        world.tally().judged("card-credit");
         List<JsonNode> all = new ArrayList<>();
         for (Customer customer : world.customers()) {
             List<JsonNode> lines = lines(customer);
@@ -93,7 +91,7 @@ record CardCheck(
             all.addAll(lines);
         }
         differences.compare("card-account", "all held credit", sum(all.stream(), "held"), posted(Pocket::isHeld));
-        if (!areAllPayersHere()) {
+        if (!world.tally().judgesUnless("card-account", !areAllPayersHere())) {
             return;
         }
         BigDecimal used = posted(pocket -> Pocket.CASH.equals(pocket.name()));
@@ -125,12 +123,6 @@ record CardCheck(
                 .filter(where("kind", "unreturned_credit"))
                 .forEach(each -> world.staff()
                         .call("private/grid.write_off_card_debt", "'account_id': %s", each.get("account_id")));
-    }
-
-    /** A hold, also one for a debt, is on its customer's statement at once, but in the journal only once the exchange has answered it. */
-    private boolean hasUnansweredHold() {
-        String unanswered = "SELECT COUNT(*) FROM calx_payment WHERE state = 'SENT' AND step <> 'PAY' AND account = ?";
-        return world.venue().readStore(JournalFeed.GRID, sql -> sql.number(unanswered, Cards.ACCOUNT_ID)) > 0;
     }
 
     /** What the journals have added to some of the card account's pockets. */
@@ -240,7 +232,7 @@ record CardCheck(
     /** Stripe is compared only at the end, when no poll or retry is outstanding. */
     @Override
     public void atEnd() {
-        if (areAllPayersHere() && !world.setup().isSmall()) {
+        if (!world.setup().isSmall() && world.tally().judgesUnless("card-account", !areAllPayersHere())) {
             differences.compare(
                     "card-statement",
                     "Stripe's fees in the books",

@@ -2,18 +2,17 @@ package org.calx.acceptance.simulator.venue.money;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ObjLongConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Promise;
+import org.calx.acceptance.simulator.venue.story.Quiet;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.grid.money.journal.GridEntryType;
 import org.calx.service.method.ApiJson;
@@ -25,14 +24,13 @@ import org.calx.service.recovery.OpenItem;
 import org.calx.service.recovery.OpenItems;
 import org.calx.service.recovery.Recovery;
 import org.calx.service.recovery.RecoveryApi.ItemDecision;
-import org.calx.service.recovery.RecoveryApi.ItemState;
 import org.calx.service.store.Transaction;
 
 /**
  * The exchange holds and pays what a service's journals say. After a loss of data the log is ahead by the lost payments, until the
  * service posts them again, and nothing is paid twice. What the operator's decisions leave of that lead is the new starting point.
  */
-public final class CashCheck implements Check {
+final class CashCheck implements Check {
     private static final String REPEAT_CHECK = "booked-payment-sent";
 
     /** Counts the balances of a deal that cover all of its rejected payments between the same accounts. */
@@ -65,7 +63,7 @@ public final class CashCheck implements Check {
     private final Map<Integer, Long> startMicros = new HashMap<>();
     private final Differences differences;
 
-    /** By account, the lost release fees that it has paid or received. They stand, and no later payment repeats them. */
+    /** By account, the lost release fees and storage charges that it has paid or received. They stand, and no later payment repeats them. */
     private final Map<Integer, Long> lostFeesMicros = new HashMap<>();
 
     CashCheck(World world, Ledger ledger, String service) {
@@ -79,24 +77,6 @@ public final class CashCheck implements Check {
         differences = new Differences(world);
     }
 
-    /** Returns the accounts whose cash waits for the decision of lost payments, or for the exchange's answer. */
-    public static Set<Integer> accountsInDoubt(Transaction sql) {
-        return accountsInDoubt(sql, _ -> true);
-    }
-
-    private static Set<Integer> accountsInDoubt(Transaction sql, Predicate<OpenItem> isDoubtful) {
-        Set<Integer> accountIds = new HashSet<>();
-        new OpenItems(sql)
-                .open(Recovery.PAYMENTS).stream()
-                        .filter(isDoubtful)
-                        .forEach(item -> accountIds.addAll(item.difference.accounts()));
-        sql.query(
-                        "SELECT account, to_account FROM calx_payment WHERE state = 'SENT' OR step = 'PAY' AND state <> 'DONE'",
-                        row -> List.of(row.getInt(1), row.getInt(2)))
-                .forEach(accountIds::addAll);
-        return accountIds;
-    }
-
     @Override
     public void onStoreBack(String name, List<PostedEntry> lost) {
         if (name.equals(service)) {
@@ -107,6 +87,12 @@ public final class CashCheck implements Check {
                     Stream.of(route.payerId, route.payeeId).forEach(id -> lostFeesMicros.merge(id, micros, Long::sum));
                 }
             }));
+            lost.stream()
+                    .filter(posted ->
+                            GridEntryType.STORAGE.word().equals(posted.entry().type()))
+                    .flatMap(this::legs)
+                    .forEach(leg -> Stream.of(leg.from(), leg.to())
+                            .forEach(pocket -> lostFeesMicros.merge(pocket.accountId(), leg.micros(), Long::sum)));
         }
     }
 
@@ -158,9 +144,14 @@ public final class CashCheck implements Check {
 
     @Override
     public void daily() {
+        Map<Integer, Long> gainedMicros = gainedMicros();
+        int accountCount = gainedMicros.size();
+        gainedMicros.keySet().removeIf(id -> !world.quiet().judges(service + "-cash", service, id));
+        boolean isSettled = gainedMicros.size() == accountCount
+                && world.quiet().unalignedIds(service).isEmpty();
         world.venue().readStore(service, sql -> {
             checkRepeats(sql);
-            compare(sql);
+            compare(sql, gainedMicros, isSettled);
             return null;
         });
     }
@@ -168,7 +159,7 @@ public final class CashCheck implements Check {
     /** A repeat that booked payments cover moves no cash. If the exchange rejects one, only a short hold has prevented a second payment. */
     private void checkRepeats(Transaction sql) {
         new OpenItems(sql)
-                .open(Recovery.PAYMENTS).stream().filter(CashCheck::isBooked).forEach(item -> {
+                .open(Recovery.PAYMENTS).stream().filter(Quiet::isBooked).forEach(item -> {
                     String key = item.difference.key();
                     world.tally().judged(REPEAT_CHECK);
                     if (sql.number(REJECTED_REPEATS, key, DealHooks.number(key)) > 0) {
@@ -180,13 +171,10 @@ public final class CashCheck implements Check {
                 });
     }
 
-    private static boolean isBooked(OpenItem item) {
-        return item.state == ItemState.BOOKING && item.moves.isEmpty();
-    }
-
-    private void compare(Transaction sql) {
+    /** Returns what the journals have given each account, less what they have taken from it. */
+    private Map<Integer, Long> gainedMicros() {
         Map<Integer, Long> gainedMicros = new TreeMap<>();
-        Map<Integer, Long> heldMicros = new HashMap<>();
+
         world.customers().forEach(customer -> gainedMicros.put(customer.accountId(), 0L));
         world.entries().of(service).stream()
                 .flatMap(this::legs)
@@ -194,21 +182,23 @@ public final class CashCheck implements Check {
                 .forEach(leg -> {
                     gainedMicros.merge(leg.from().accountId(), -leg.micros(), Long::sum);
                     gainedMicros.merge(leg.to().accountId(), leg.micros(), Long::sum);
-                    heldMicros.merge(leg.from().accountId(), leg.from().isHeld() ? -leg.micros() : 0, Long::sum);
-                    heldMicros.merge(leg.to().accountId(), leg.to().isHeld() ? leg.micros() : 0, Long::sum);
                 });
         lostMicros.keySet().forEach(route -> Stream.of(route.payerId, route.payeeId)
                 .forEach(id -> gainedMicros.putIfAbsent(id, 0L)));
-        // A booked item can stay open for days, but its lost payments already bound the log's lead.
-        Set<Integer> doubtfulIds = accountsInDoubt(sql, item -> !isBooked(item));
-        boolean isSettled = accountsInDoubt(sql).isEmpty();
+        return gainedMicros;
+    }
+
+    private void compare(Transaction sql, Map<Integer, Long> gainedMicros, boolean isSettled) {
+        Map<Integer, Long> heldMicros = new HashMap<>();
+        world.entries().of(service).stream()
+                .flatMap(this::legs)
+                .filter(leg -> leg.kind() != Leg.Kind.DEBT)
+                .forEach(leg -> {
+                    heldMicros.merge(leg.from().accountId(), leg.from().isHeld() ? -leg.micros() : 0, Long::sum);
+                    heldMicros.merge(leg.to().accountId(), leg.to().isHeld() ? leg.micros() : 0, Long::sum);
+                });
         Map<Integer, Long> leadMicros = maxLeadMicros(sql);
         gainedMicros.forEach((id, micros) -> {
-            if (doubtfulIds.contains(id)) {
-                world.tally().skipped(service + "-cash");
-                return;
-            }
-            world.tally().judged(service + "-cash");
             long loggedMicros = ledger.gainedMicros(id, agentId);
             compare(
                     "what account " + id + " has gained",

@@ -96,7 +96,8 @@ final class AuthorityCheck implements Check {
     @Override
     public void beforeCall(String method, JsonNode params) {
         if (OWNERS_ONLY.matcher(method).matches()
-                && world.incidents().isHealthy()
+                && world.tally()
+                        .judgesUnless("beyond-authority", !world.incidents().isHealthy())
                 && works(() -> outsider.probe(method, params))) {
             world.violate(Promise.MINE_STAYS_MINE, "beyond-authority", "an outsider can call " + method + " " + params);
         }

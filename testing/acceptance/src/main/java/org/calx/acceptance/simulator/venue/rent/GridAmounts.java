@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.calx.acceptance.simulator.venue.money.CashCheck;
-import org.calx.acceptance.simulator.venue.story.AmountCheck;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.grid.money.journal.GridDeals;
 import org.calx.grid.money.journal.GridEntryType;
+import org.calx.grid.state.Account;
+import org.calx.grid.state.FirmContract;
 import org.calx.service.method.ApiJson;
 import org.calx.service.money.journal.Entry;
 import org.calx.service.money.journal.PostedEntry;
@@ -27,7 +27,7 @@ public final class GridAmounts implements Check {
     private final ShownTerms shown;
     private final Fixings fixings;
     private final Debts debts;
-    private final RecentContracts recentContracts = new RecentContracts();
+
     private final Set<String> reported = new HashSet<>();
 
     /** Registers the check of each type of entry. */
@@ -37,33 +37,8 @@ public final class GridAmounts implements Check {
         shown = new ShownTerms(world);
         fixings = new Fixings(world);
         debts = new Debts(store);
-        for (GridEntryType type : GridEntryType.values()) {
-            // An entry is judged with its commit. A new type does not compile until it is listed here, and fails until
-            // a rule expects its legs.
-            world.entries().check(type, _ -> switch (type) {
-                case RENT_HOLD,
-                        ORDER_HOLD,
-                        BOND_HOLD,
-                        CONTRACT_HOLD,
-                        FUNDING,
-                        RELEASE,
-                        USAGE,
-                        CORRECTION,
-                        AVAILABILITY_CREDIT,
-                        MAINTENANCE_CREDIT,
-                        RELEASE_FEE,
-                        FEE_REFUND,
-                        DAMAGES,
-                        CLOSE_OUT,
-                        CLOSE_OUT_CORRECTION,
-                        DEPOSIT_PAYOUT,
-                        INDEX_ADJUSTMENT,
-                        GREEN_PURCHASE,
-                        DEBT_PAYMENT,
-                        OUTAGE_USAGE,
-                        STORAGE -> AmountCheck.Verdict.JUDGED;
-            });
-        }
+        // An entry is judged with its commit, so a new type fails until a rule expects its legs.
+        Stream.of(GridEntryType.values()).forEach(world.entries()::declareChecked);
     }
 
     @Override
@@ -80,29 +55,31 @@ public final class GridAmounts implements Check {
                 debts.expectPayments(commit);
             });
             debts.follow(entries);
-            recentContracts.follow(store.contracts, world.now().getEpochSecond());
         }
     }
 
     @Override
     public void onStoreBack(String service, List<PostedEntry> lost) {
         fixings.reset();
-        recentContracts.reset();
+
         debts.reset(world.entries().of(JournalFeed.GRID));
     }
 
     /** Finds the calls, releases and collections that no commit has made. */
     @Override
     public void daily() {
+        List<FirmContract> contracts = store.contracts
+                .all()
+                .filter(contract -> world.quiet().judges("contract-security", JournalFeed.GRID, GridDeals.of(contract)))
+                .toList();
+        List<Account> debtors = store.accounts
+                .all()
+                .filter(account -> world.quiet().judges("debt-not-collected", JournalFeed.GRID, account.accountId))
+                .toList();
         world.venue().readStore(JournalFeed.GRID, sql -> {
-            Set<Integer> waitingIds = CashCheck.accountsInDoubt(sql);
             judge(sql, List.of(), commit -> {
-                store.contracts.all().forEach(contract -> new SecurityRules(commit, contract, contract)
-                        .checkAtRest(recentContracts));
-                store.accounts
-                        .all()
-                        .filter(account -> !waitingIds.contains(account.accountId))
-                        .forEach(account -> debts.checkAtRest(commit, account));
+                contracts.forEach(contract -> new SecurityRules(commit, contract, contract).checkAtRest());
+                debtors.forEach(account -> debts.checkAtRest(commit, account));
             });
             return null;
         });

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,7 +120,23 @@ public final class GridStore implements Check {
         if (JournalFeed.GRID.equals(service)) {
             mirrors.forEach(mirror -> mirror.follow(sql, world.entries()));
             entries.forEach(this::add);
+            noteChanges(leases, GridDeals::of, lease -> List.of(lease.state, lease.endS));
+            noteChanges(contracts, GridDeals::of, contract -> contract);
+            noteChanges(jobs, job -> jobDeal(job.id), job -> job.state);
         }
+    }
+
+    /** Returns the name under which a job's changes are noted. */
+    public static DealId jobDeal(long jobId) {
+        return new DealId("job", jobId);
+    }
+
+    /** Agents' reports change a running lease or job all the time, so only some of its fields count. */
+    private <T> void noteChanges(Mirror<T> table, Function<T, DealId> deal, Function<T, Object> fields) {
+        table.changes().stream()
+                .filter(change -> change.before() == null
+                        || !fields.apply(change.before()).equals(fields.apply(change.after())))
+                .forEach(change -> world.quiet().onChanged(JournalFeed.GRID, deal.apply(change.after())));
     }
 
     @Override

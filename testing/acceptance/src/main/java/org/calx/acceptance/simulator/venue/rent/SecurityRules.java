@@ -2,6 +2,7 @@ package org.calx.acceptance.simulator.venue.rent;
 
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.calx.acceptance.simulator.venue.story.Quiet;
 import org.calx.grid.methods.api.ContractApi.ContractPricing;
 import org.calx.grid.methods.api.ContractApi.ContractSide;
 import org.calx.grid.methods.api.ContractApi.FirmContractState;
@@ -171,11 +172,9 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
     }
 
     /** Each party that has not failed a call secures what is required, or did so until a change within the market's last round. */
-    void checkAtRest(RecentContracts recent) {
+    void checkAtRest() {
         for (ContractSide side : ContractSide.values()) {
-            if (isAdjustable(side)
-                    && recent.versions(contract.id, commit.nowS)
-                            .noneMatch(old -> new SecurityRules(commit, old, old).isSecured(side))) {
+            if (isAdjustable(side)) {
                 long micros = dueMicros(side);
                 long bandMicros = bandMicros(side);
                 commit.requireWithin(
@@ -191,12 +190,7 @@ record SecurityRules(Commit commit, FirmContract before, FirmContract contract) 
                 && contract.paymentDueS == 0
                 && commit.store.parts(contract.id).anyMatch(Lease::isLive)
                 && party.callDueS == 0
-                && party.callRetryS + RecentContracts.ROUND_S < commit.nowS
-                && party.pendingMicros == 0;
-    }
-
-    private boolean isSecured(ContractSide side) {
-        return Math.abs(contract.party(side).heldMicros - dueMicros(side)) <= bandMicros(side);
+                && party.callRetryS + Quiet.ROUND.toSeconds() <= commit.nowS;
     }
 
     private long dueMicros(ContractSide side) {

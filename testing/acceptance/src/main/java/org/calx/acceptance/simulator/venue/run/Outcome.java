@@ -13,6 +13,7 @@ import org.calx.acceptance.simulator.venue.story.Tally;
  * @param knownFailures the descriptions of those that it met
  * @param succeeded the methods that succeeded
  * @param tally the cases of each check
+ * @param unjudged the postponed cases that were never judged
  */
 record Outcome(
         long seed,
@@ -22,4 +23,5 @@ record Outcome(
         List<String> errors,
         List<String> knownFailures,
         Set<String> succeeded,
-        Map<String, Tally.Count> tally) {}
+        Map<String, Tally.Count> tally,
+        List<String> unjudged) {}

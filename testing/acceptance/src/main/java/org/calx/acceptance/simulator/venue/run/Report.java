@@ -51,7 +51,8 @@ final class Report {
                         .map(KnownFailure::description)
                         .toList(),
                 journal.succeeded(),
-                journal.tally().counts());
+                journal.tally().counts(),
+                journal.tally().unjudged());
     }
 
     /** Counts and prints a story's end. Any thread may call it. */
@@ -69,6 +70,7 @@ final class Report {
                 .add(outcome.seed()));
         out.println("seed " + outcome.seed() + " has ended with the digest " + outcome.digest());
 
+        outcome.unjudged().forEach(left -> out.println("  never judged: " + left));
         outcome.errors().forEach(error -> out.println("  error: " + error));
         outcome.broken().forEach(violation -> out.println("  broken: " + violation));
     }
@@ -94,11 +96,14 @@ final class Report {
                         Collectors.mapping(
                                 method -> method.replaceFirst(".*\\W", ""), Collectors.joining(", ", "{", "}"))))
                 .forEach((prefix, names) -> out.println("  " + prefix + names));
-        out.printf("%-40s %9s %9s %12s%n", "Check", "judged", "skipped", "unavailable");
+        out.printf(
+                "%-40s %9s %10s %9s %9s %12s%n", "Check", "judged", "postponed", "excused", "skipped", "unavailable");
         tally.forEach((check, count) -> out.printf(
-                "  %-38s %9d %9d %12d%s%n",
+                "  %-38s %9d %10d %9d %9d %12d%s%n",
                 check,
                 count.judged(),
+                count.postponed(),
+                count.excused(),
                 count.skipped(),
                 count.unavailable(),
                 count.hardlyJudged() ? "  FAILED: it hardly judged" : ""));

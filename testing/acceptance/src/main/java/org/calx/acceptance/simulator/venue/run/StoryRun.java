@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.agrona.IoUtil;
@@ -34,8 +33,10 @@ final class StoryRun {
     private static final List<String> NAMES = List.of("ada", "ben", "cleo", "dev", "eva", "finn", "gus");
     private static final BigDecimal FIRST_DEPOSIT = BigDecimal.valueOf(500_000);
     private static final BigDecimal SMALL_DEPOSIT = BigDecimal.valueOf(5_000);
-    /** Lets the records learn what the last payments were for. */
-    private static final Duration REST = Duration.ofSeconds(2);
+    /** The report's rows for the rounds and evenings, which no check sees while a fault is open. */
+    private static final String ROUNDS = "all-checks-of-a-round";
+
+    private static final String EVENINGS = "all-checks-of-an-evening";
 
     /** Files in memory cost far less than those on a disk. */
     private static final Path MEMORY = Path.of("/dev/shm");
@@ -111,9 +112,9 @@ final class StoryRun {
                 return;
             }
         }
-        check(Check::atEnd);
-
-        world.entries().finish();
+        world.quiet().await();
+        world.check(Check::atEnd);
+        world.quiet().finish();
     }
 
     private void playDay(int day, Predicate<Instant> stops) {
@@ -123,24 +124,18 @@ final class StoryRun {
             rounds.pollFirstEntry().getValue().stream()
                     .takeWhile(_ -> !stops.test(world.now()))
                     .forEach(this::take);
-            if (world.incidents().isHealthy()) {
-                check(Check::afterRound);
+            if (world.tally().judgesUnless(ROUNDS, !world.incidents().isHealthy())) {
+                world.check(Check::afterRound);
             }
             if (stops.test(world.now())) {
                 return;
             }
         }
         world.advanceTo(end);
-        if (world.incidents().isHealthy()) {
-            world.venue().runFor(world.setup().isSmall() ? Duration.ZERO : REST);
-            check(Check::daily);
+        if (world.tally().judgesUnless(EVENINGS, !world.incidents().isHealthy())) {
+            world.quiet().await();
+            world.check(Check::daily);
         }
-    }
-
-    private void check(Consumer<Check> callback) {
-
-        world.check(callback);
-        world.entries().judgePostponed();
     }
 
     private void take(Step step) {

@@ -62,7 +62,8 @@ final class Worker implements AutoCloseable {
             throw new UncheckedIOException(e);
         }
         close();
-        return new Outcome(seed, 0, "none", List.of(), List.of("its JVM has died"), List.of(), Set.of(), Map.of());
+        return new Outcome(
+                seed, 0, "none", List.of(), List.of("its JVM has died"), List.of(), Set.of(), Map.of(), List.of());
     }
 
     @Override

@@ -7,7 +7,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Watches a story and reports to {@link World#violate}. It reads with {@link Caller#read}; a read that a fault
- * prevents ends the callback quietly.
+ * prevents ends the callback, and is counted.
  */
 public interface Check {
     /** An actor is about to call a method. */
@@ -18,11 +18,11 @@ public interface Check {
 
     /**
      * After each commit of {@code grid} or {@code finance} that wrote an entry or one of the service's own tables, before its entries are
-     * judged. It may query the store, but cannot call the venue.
+     * handed over. It may query the store, but cannot call the venue.
      */
     default void onCommit(String service, Transaction sql, List<PostedEntry> entries) {}
 
-    /** For each new journal entry of {@code grid} or {@code finance}, after its {@link AmountCheck}. It cannot call the venue. */
+    /** For each new journal entry of {@code grid} or {@code finance}, after {@link #onCommit}. It cannot call the venue. */
     default void onEntry(String service, PostedEntry posted) {}
 
     /** When a service's store has gone back and lost these entries, before the service starts again. */
@@ -43,7 +43,7 @@ public interface Check {
     /** After each of a day's few rounds of steps, if no fault of the venue is open. */
     default void afterRound() {}
 
-    /** After each day's close, with the venue at rest, if no fault of the venue is open. */
+    /** After each day's close, after {@link Quiet#await}, if no fault of the venue is open. */
     default void daily() {}
 
     /** Once, when all faults are repaired, deals are wound down and the quiet days have passed. */

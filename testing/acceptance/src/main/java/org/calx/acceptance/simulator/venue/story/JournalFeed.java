@@ -2,13 +2,12 @@ package org.calx.acceptance.simulator.venue.story;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.calx.grid.client.RpcException;
 import org.calx.service.money.journal.JournalStore;
 import org.calx.service.money.journal.Leg;
 import org.calx.service.money.journal.Pocket;
@@ -21,16 +20,9 @@ public final class JournalFeed {
     public static final String FINANCE = "finance";
     public static final List<String> SERVICES = List.of(GRID, FINANCE);
 
-    private record Case(String service, PostedEntry posted) {
-        String check() {
-            return service + "." + posted.entry().type();
-        }
-    }
-
     private final World world;
     private final Map<String, List<PostedEntry>> entries = Map.of(GRID, new ArrayList<>(), FINANCE, new ArrayList<>());
-    private final Map<String, AmountCheck> amountChecks = new HashMap<>();
-    private final List<Case> postponed = new ArrayList<>();
+    private final Set<String> checkedTypes = new HashSet<>();
     private Map<String, Set<Long>> writtenRows = Map.of();
 
     JournalFeed(World world) {
@@ -43,15 +35,9 @@ public final class JournalFeed {
         return (service + "." + type.name()).toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Registers the check of one of a service's entry types.
-     *
-     * @throws IllegalStateException if the type has one already
-     */
-    public void check(Enum<?> type, AmountCheck check) {
-        if (amountChecks.putIfAbsent(checkName(type), check) != null) {
-            throw new IllegalStateException(checkName(type) + " has two amount checks");
-        }
+    /** Declares that a check compares the legs of one of a service's entry types in {@link Check#onCommit}. */
+    public void declareChecked(Enum<?> type) {
+        checkedTypes.add(checkName(type));
         world.tally().declare(checkName(type));
     }
 
@@ -105,42 +91,19 @@ public final class JournalFeed {
         added.forEach(posted -> world.journal().onEntry(world.now(), service, posted));
         world.check(check -> check.onCommit(service, sql, added));
         for (PostedEntry posted : added) {
-            judge(new Case(service, posted));
+            count(service + "." + posted.entry().type());
+            world.quiet().onChanged(service, posted.entry().deal());
             known.add(posted);
             world.check(check -> check.onEntry(service, posted));
         }
     }
 
-    private void judge(Case next) {
-        AmountCheck check = amountChecks.get(next.check());
-        if (check == null) {
-            world.journal().onError(next.check() + " has no amount check");
-            return;
+    private void count(String check) {
+        if (checkedTypes.contains(check)) {
+            world.tally().judged(check);
+        } else {
+            world.journal().onError(check + " has no amount check");
         }
-        try {
-            switch (check.judge(next.posted)) {
-                case JUDGED -> world.tally().judged(next.check());
-                case SKIPPED -> world.tally().skipped(next.check());
-                case LATER -> postponed.add(next);
-            }
-        } catch (RpcException _) {
-            postponed.add(next);
-        } catch (RuntimeException e) {
-            world.journal().onError(next.check(), e);
-        }
-    }
-
-    /** Offers the postponed entries to their checks again. */
-    public void judgePostponed() {
-        List<Case> cases = List.copyOf(postponed);
-        postponed.clear();
-        cases.forEach(this::judge);
-    }
-
-    /** Counts the entries that are still postponed as skipped. */
-    public void finish() {
-        postponed.forEach(each -> world.tally().skipped(each.check()));
-        postponed.clear();
     }
 
     /** Forgets the entries that a service's store has lost, and notifies the checks. The service has not started again yet. */
@@ -149,12 +112,6 @@ public final class JournalFeed {
         List<PostedEntry> lost =
                 of(service).stream().filter(posted -> posted.id() > lastId).toList();
         entries.get(service).removeIf(posted -> posted.id() > lastId);
-        for (PostedEntry posted : lost) {
-            Case gone = new Case(service, posted);
-            if (postponed.remove(gone)) {
-                world.tally().skipped(gone.check());
-            }
-        }
         world.check(check -> check.onStoreBack(service, lost));
     }
 }

@@ -22,6 +22,9 @@ import tools.jackson.databind.JsonNode;
 
 /** A running story: the venue, its customers, and what has happened to them. */
 public final class World {
+    /** The report's row for the checks that a fault has kept from reading. */
+    public static final String READS_IN_FAULTS = "reads-in-faults";
+
     private record Task(Instant time, long number, String name, Runnable body) {}
 
     private final Setup setup;
@@ -30,6 +33,7 @@ public final class World {
     private final List<Area> areas;
     private final Incidents incidents = new Incidents(this);
     private final JournalFeed entries = new JournalFeed(this);
+    private final Quiet quiet = new Quiet(this);
     private final Bank bank = new Bank(this);
     private final List<Customer> customers = new ArrayList<>();
     private final List<Check> checks = new ArrayList<>();
@@ -70,6 +74,11 @@ public final class World {
     /** The journal entries of grid and finance. */
     public JournalFeed entries() {
         return entries;
+    }
+
+    /** Whether anything is under way for a deal. */
+    public Quiet quiet() {
+        return quiet;
     }
 
     /** How often each check has judged and skipped. */
@@ -235,7 +244,9 @@ public final class World {
             try {
                 callback.accept(check);
             } catch (RuntimeException e) {
-                if (!(e instanceof RpcException) || incidents.isHealthy()) {
+                if (e instanceof RpcException && !incidents.isHealthy()) {
+                    tally().excused(READS_IN_FAULTS);
+                } else {
                     journal.onError(check.getClass().getSimpleName(), e);
                 }
             }

@@ -65,7 +65,6 @@ class StoredBytesTest {
                 world.advanceTo(setup.endOfDay(day));
                 world.venue().runFor(Duration.ofSeconds(5));
                 world.check(Check::daily);
-                world.entries().judgePostponed();
             }
             new Bills(scene).checkPapers(customer);
 

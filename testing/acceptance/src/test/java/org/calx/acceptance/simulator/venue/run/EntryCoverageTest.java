@@ -12,6 +12,7 @@ import org.assertj.core.api.SoftAssertions;
 import org.calx.acceptance.simulator.venue.story.Journal;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.acceptance.simulator.venue.story.Tally;
+import org.calx.acceptance.simulator.venue.story.World;
 import org.calx.finance.money.FinanceEntryType;
 import org.calx.grid.money.journal.GridEntryType;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class EntryCoverageTest {
             "fixing-moves-alone",
             "tax-in-index",
             "tax-in-sold-rent",
+            "default-takes-too-much",
             "honest-customer-restricted");
 
     @Test
@@ -37,12 +39,18 @@ class EntryCoverageTest {
             System.out.println(options + ": " + journal.tally().counts());
             softly.assertThat(journal.violations()).as(options).isEmpty();
             softly.assertThat(journal.errors()).as(options).isEmpty();
+            softly.assertThat(journal.tally().unjudged()).as(options).isEmpty();
             journal.tally().counts().forEach((check, count) -> counts.merge(check, count, Tally.Count::plus));
         }
         softly.assertAll();
         assertThat(counts).containsKeys("repair-of-outage", "repair-of-store_turned_back", "repair-of-restore");
         assertThat(counts.keySet()).as("checks that hardly judged").noneMatch(check -> counts.get(check)
                 .hardlyJudged());
+        assertThat(counts.keySet())
+                .as("checks that had cases, and judged none")
+                .noneMatch(check -> !World.READS_IN_FAULTS.equals(check)
+                        && counts.get(check).judged() == 0
+                        && counts.get(check).postponed() + counts.get(check).excused() > 0);
         assertThat(types().map(JournalFeed::checkName))
                 .as("types without a check")
                 .allMatch(counts::containsKey);
@@ -56,15 +64,17 @@ class EntryCoverageTest {
 
     @Test
     void aCheckThatSkipsMostOfItsCasesFailsTheRun() {
-        assertThat(failsWith(new Tally.Count(19, 20, 0))).isTrue();
-        assertThat(failsWith(new Tally.Count(20, 20, 0))).isFalse();
-        assertThat(failsWith(new Tally.Count(0, 0, 20))).isFalse();
+        assertThat(failsWith(new Tally.Count(19, 0, 0, 20, 0))).isTrue();
+        assertThat(failsWith(new Tally.Count(20, 0, 0, 20, 0))).isFalse();
+        assertThat(failsWith(new Tally.Count(0, 0, 20, 0, 20))).isFalse();
+        assertThat(failsWith(new Tally.Count(0, 20, 0, 0, 0))).isTrue();
+        assertThat(failsWith(new Tally.Count(1, 20, 0, 0, 0))).isFalse();
     }
 
     private static boolean failsWith(Tally.Count count) {
         Report report = new Report(List.of());
         report.add(
-                new Outcome(1, 1, "none", List.of(), List.of(), List.of(), Set.of(), Map.of("check", count)),
+                new Outcome(1, 1, "none", List.of(), List.of(), List.of(), Set.of(), Map.of("check", count), List.of()),
                 System.out);
         return report.hasFailed();
     }

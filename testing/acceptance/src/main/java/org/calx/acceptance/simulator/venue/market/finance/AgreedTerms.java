@@ -76,8 +76,9 @@ final class AgreedTerms {
         } else if (call.did("private/finance.get_payoff")) {
             Doc loan = commit.documents.after("loan", call.params().get("id").asLong());
             // An answer that was under way during a fault may be older than the stored loan.
-            if (commit.world.incidents().isHealthy()
-                    && shown.micros("principal") == new LoanDebt(commit, loan).principalMicros()) {
+            boolean mayBeOlder = !commit.world.incidents().isHealthy()
+                    || shown.micros("principal") != new LoanDebt(commit, loan).principalMicros();
+            if (commit.world.tally().judgesUnless("finance.shown-debt", mayBeOlder)) {
                 commit.findings.expect(
                         loan,
                         "the shown debt",

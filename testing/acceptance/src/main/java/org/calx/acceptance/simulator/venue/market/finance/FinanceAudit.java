@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.calx.acceptance.simulator.venue.story.AmountCheck;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Incident;
@@ -64,7 +63,7 @@ public final class FinanceAudit implements Check {
                 .forEach(each -> rules.put(each.kind, each));
         // Every leg of a commit has been compared by the time its entries are offered.
         Stream.concat(Stream.of(HOLD, DEPOSIT, RETURN), rules.values().stream().flatMap(each -> each.types.stream()))
-                .forEach(type -> world.entries().check(type, _ -> AmountCheck.Verdict.JUDGED));
+                .forEach(world.entries()::declareChecked);
     }
 
     @Override
@@ -164,23 +163,20 @@ public final class FinanceAudit implements Check {
     /** Work that is due must be done by the next evening, unless a fault or an open item holds it up. */
     @Override
     public void daily() {
-        List<String> frozen = world.venue().readStore(JournalFeed.FINANCE, sql -> {
+        world.venue().readStore(JournalFeed.FINANCE, sql -> {
             commit.log.read(sql);
-            return sql.query("SELECT item_key FROM calx_open_item WHERE is_open AND freezes", row -> row.getString(1));
+            return null;
         });
         boolean wasHeldUp = world.incidents().since(lastEvening).stream()
                 .anyMatch(each -> each.losesData() || each.kind() == Incident.Kind.OUTAGE);
         Set<String> due = new TreeSet<>();
         rules.values().forEach(ofKind -> commit.documents.open(ofKind.kind).forEach(deal -> {
-            if (frozen.contains(deal.id().toString())) {
-                world.tally().skipped(DUE_WORK);
-            } else {
-                world.tally().judged(DUE_WORK);
+            if (world.quiet().judges(DUE_WORK, JournalFeed.FINANCE, deal.id())) {
                 ofKind.dueWork(deal).ifPresent(work -> due.add(deal.id() + " has waited a day for " + work));
             }
         }));
         due.stream()
-                .filter(work -> !wasHeldUp && dueYesterday.contains(work))
+                .filter(work -> dueYesterday.contains(work) && world.tally().judgesUnless(DUE_WORK, wasHeldUp))
                 .forEach(work -> world.violate(Promise.QUOTE_IS_KEPT, DUE_WORK, work));
         dueYesterday = due;
         lastEvening = world.now();
