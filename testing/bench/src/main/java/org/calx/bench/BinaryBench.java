@@ -1,5 +1,6 @@
 package org.calx.bench;
 
+import org.calx.bench.neighbour.JsonClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,11 @@ import org.calx.cluster.IdleMode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code bench binary}: orders over the binary protocol, beside an echo through the same sockets and log, and beside Parity. */
+/** {@code bench binary}: orders over the binary protocol, beside JSON, an echo through the same sockets and log, and Parity. */
 @Command(
         name = "binary",
         mixinStandardHelpOptions = true,
-        description = "Binary orders a second and their round trip, beside an echo through the log and Parity.")
+        description = "Binary orders a second and their round trip, beside JSON, an echo through the log and Parity.")
 final class BinaryBench implements Callable<Integer> {
     private static final double NS_PER_US = 1_000;
 
@@ -40,13 +41,13 @@ final class BinaryBench implements Callable<Integer> {
             description = "What the node's idle threads do: ${COMPLETION-CANDIDATES}.")
     private IdleMode idle;
 
-    @Option(names = "--servers", split = ",", defaultValue = "calx,echo,parity", description = "Which to run.")
+    @Option(names = "--servers", split = ",", defaultValue = "calx,json,echo,parity", description = "Which to run.")
     private List<String> servers;
 
     @Override
     public Integer call() throws Exception {
-        if (!List.of("calx", "echo", "parity").containsAll(servers)) {
-            throw new IllegalArgumentException("--servers takes calx, echo and parity");
+        if (!List.of("calx", "json", "echo", "parity").containsAll(servers)) {
+            throw new IllegalArgumentException("--servers takes calx, json, echo and parity");
         }
         JsonLine conditions = Conditions.now()
                 .json()
@@ -55,20 +56,29 @@ final class BinaryBench implements Callable<Integer> {
                 .put("rate", rate)
                 .put(
                         "load",
-                        "one connection from another process; every second order trades; round trip open loop, from the intended send time; throughput with up to 2,048 unanswered (Parity 256); one node, without fsync, in the gateway's process; Parity has no log, replication or margin");
+                        "one connection from another process; every second order trades; round trip open loop, from the intended send time; throughput with up to 2,048 unanswered (Parity 256, JSON 64); one node, without fsync, in the gateway's process; Parity has no log, replication or margin");
         JsonLine line = new JsonLine().put("bench", "binary");
         for (String name : servers) {
             try (Program server = Servers.start(name, idle)) {
                 int port = Integer.parseInt(server.line());
-                try (Rig client = "parity".equals(name) ? new ParityClient(port) : new SdkClient(port)) {
+                try (Rig client = connect(name, port)) {
                     client.start();
-                    line.put(name, measure(server, client, "calx".equals(name) ? warmupSeconds : warmupSeconds / 3));
+                    boolean isPeer = List.of("echo", "parity").contains(name);
+                    line.put(name, measure(server, client, isPeer ? warmupSeconds / 3 : warmupSeconds));
                 }
                 server.endInput();
             }
         }
         System.out.println(line.put("conditions", conditions));
         return 0;
+    }
+
+    private static Rig connect(String server, int port) throws IOException {
+        return switch (server) {
+            case "parity" -> new ParityClient(port);
+            case "json" -> JsonClient.trading(port);
+            default -> new SdkClient(port);
+        };
     }
 
     private JsonLine measure(Program server, Rig client, int warmup) throws IOException, InterruptedException {

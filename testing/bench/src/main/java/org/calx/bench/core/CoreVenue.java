@@ -54,9 +54,10 @@ public final class CoreVenue {
     private long gatewaySequence;
     private long nowNs;
 
-    /** Opens the venue. */
+    /** Opens the venue under the rules of the newest protocol version. */
     public CoreVenue() {
         this(new VenueLimits(ACCOUNTS, INSTRUMENTS, 1 << 15, 4_096, 10_000, 4_096, 1_024));
+        upgrade();
     }
 
     /** Opens it with as many accounts and instruments as these limits allow. */
