@@ -36,7 +36,7 @@ final class VenueBench implements Callable<Integer> {
         STEADY,
         /** CPU, garbage and latency at a quarter of that rate, where few orders share a sync. */
         LIGHT,
-        /** The same orders to a server that only appends, syncs and answers. */
+        /** The orders of STEADY and LIGHT to a server that only appends, syncs and answers. */
         PEER,
         /** Latency at rising rates beside that server, until an order is rejected. It runs only if named. */
         CURVE,
