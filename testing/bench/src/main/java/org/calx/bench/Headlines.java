@@ -32,6 +32,7 @@ final class Headlines {
                             "calx.ordersPerSecond",
                             "echo through the log",
                             "echo.ordersPerSecond"),
+                    Figure.of("the same", "", "calx.ordersPerSecond", "JSON", "json.ordersPerSecond"),
                     Figure.of("the same", "", "calx.ordersPerSecond", "Parity", "parity.ordersPerSecond"),
                     Figure.of(
                             "round trip at 10,000 a second, p50",
@@ -39,6 +40,7 @@ final class Headlines {
                             "calx.p50Us",
                             "echo through the log",
                             "echo.p50Us"),
+                    Figure.of("the same", "µs", "calx.p50Us", "JSON", "json.p50Us"),
                     Figure.of("the same", "µs", "calx.p50Us", "Parity", "parity.p50Us")),
             new Run(
                     "gateway --neighbours ORDERS_OF_ONE_CONNECTION --warmup 40 --seconds 8",
