@@ -1,6 +1,5 @@
 package org.calx.bench;
 
-import org.calx.bench.neighbour.JsonClient;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.HdrHistogram.Histogram;
 import org.calx.bench.binary.ParityClient;
 import org.calx.bench.binary.SdkClient;
 import org.calx.bench.binary.Servers;
+import org.calx.bench.neighbour.JsonClient;
 import org.calx.bench.neighbour.Program;
 import org.calx.bench.roundtrip.OpenLoop;
 import org.calx.bench.roundtrip.Rig;

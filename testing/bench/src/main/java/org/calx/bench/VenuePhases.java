@@ -146,7 +146,8 @@ final class VenuePhases {
             Histogram latenciesNs = traders.offer(port, perSecond, length).latenciesNs();
             result.put("peerP50Micros", latenciesNs.getValueAtPercentile(50) / 1_000)
                     .put("peerP99Micros", latenciesNs.getValueAtPercentile(99) / 1_000);
-            Histogram lightNs = traders.offer(port, perSecond / LIGHT_DIVISOR, length).latenciesNs();
+            Histogram lightNs =
+                    traders.offer(port, perSecond / LIGHT_DIVISOR, length).latenciesNs();
             result.put("peerLightP50Micros", lightNs.getValueAtPercentile(50) / 1_000)
                     .put("peerLightP99Micros", lightNs.getValueAtPercentile(99) / 1_000);
         }

@@ -1,8 +1,8 @@
 package org.calx.bench.neighbour;
 
-import java.util.List;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.function.LongConsumer;
 import org.calx.bench.roundtrip.Rig;
 
