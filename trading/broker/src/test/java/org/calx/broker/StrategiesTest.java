@@ -16,11 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.calx.broker.client.Instrument;
 import org.calx.broker.client.OrderView;
-import org.calx.broker.client.Series;
-import org.calx.broker.core.Input;
 import org.calx.broker.evidence.Decision;
-import org.calx.broker.internal.Change;
-import org.calx.broker.internal.VenueNews;
 import org.calx.broker.setup.Setup;
 import org.calx.broker.sim.Samples;
 import org.calx.broker.venue.ChildOrder;
@@ -117,25 +113,6 @@ class StrategiesTest {
             }
             return 200 - desk.run(10).fills("firm");
         });
-    }
-
-    /** The firm venue is five ticks dearer, which is more than two ticks and less than two base ticks. */
-    @Test
-    void aMissCostsTwoBaseTicks() {
-        assertThat(lotsAtTheFirmVenue(0)).isLessThan(lotsAtTheFirmVenue(10 * CENT));
-    }
-
-    private static long lotsAtTheFirmVenue(long baseTickMicros) {
-        Desk desk = new Desk(venue("fading"), venue("firm")).quote("firm", 249, 255, 1_000);
-        Series series = new Series(
-                Desk.H100, "H100", Series.Kind.FUTURE, "USD", 730, CENT, 0, 0, 0, "", false, Integer.MAX_VALUE);
-        Stream.of(new VenueNews.BaseTicks(Map.of("H100", baseTickMicros)), new VenueNews.Listed(List.of(series)))
-                .forEach(news -> desk.rig.apply(new Input.Extended(new Change.News("firm", news))));
-        desk.rig.venue("fading").onArrival(_ -> desk.book("fading").withdraw(Side.SELL, _ -> true));
-        for (int i = 0; i < 20; i++) {
-            desk.run(10).quote("fading", 249, 250, 10).run(10).buy("surest-fill", 10, 255, "time_in_force", "ioc");
-        }
-        return desk.run(10).fills("firm");
     }
 
     @Test

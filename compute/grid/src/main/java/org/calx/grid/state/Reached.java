@@ -53,7 +53,9 @@ final class Reached {
     private static Stream<? extends Document> links(Document document) {
         return switch (document) {
             case Account account -> account.leases.stream();
-            case Cluster cluster -> Stream.concat(cluster.nodes.values().stream(), cluster.runningOffers.stream());
+            case Cluster cluster ->
+                Stream.of(cluster.nodes.values(), cluster.leases, cluster.runningOffers)
+                        .flatMap(Collection::stream);
             case Node node -> node.bookings.stream().map(booking -> booking.lease);
             case Lease lease ->
                 Stream.of(

@@ -9,16 +9,14 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 import org.calx.api.internal.env.Environment;
+import org.calx.api.internal.hash.Hashes;
 import org.calx.app.UserError;
 import org.calx.grid.client.RpcException;
 import org.calx.grid.protocol.internal.Clustering;
@@ -41,7 +39,6 @@ public final class PeerLink implements AutoCloseable {
     static final int PIECE_BYTES = 1 << 20;
 
     private static final System.Logger LOG = System.getLogger(PeerLink.class.getName());
-    private static final String SIGNATURE = "HmacSHA256";
     private static final String UNKNOWN_KEY = "has another key";
     private static final int MAX_MESSAGE_BYTES = 2 * PIECE_BYTES;
 
@@ -178,13 +175,7 @@ public final class PeerLink implements AutoCloseable {
     }
 
     private static byte[] sign(String key, byte[] body) {
-        try {
-            Mac mac = Mac.getInstance(SIGNATURE);
-            mac.init(new SecretKeySpec(key.getBytes(UTF_8), SIGNATURE));
-            return mac.doFinal(body);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException(e);
-        }
+        return Hashes.newHmac(Hashes.HMAC_SHA256, key.getBytes(UTF_8)).doFinal(body);
     }
 
     static Thread inBackground(Runnable work) {
