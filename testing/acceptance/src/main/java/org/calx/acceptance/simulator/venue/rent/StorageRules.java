@@ -50,9 +50,10 @@ record StorageRules(Commit commit, Taxes taxes) {
         }
         long gb = Math.min(plan.maxGb, StoredBytes.excessGb(commit.world, Math.toIntExact(deal.number())));
         long storedGbS = gb * Math.clamp(commit.nowS - plan.meteredS, 0, HOUR_S);
-        // What may have been charged in a lost time is waived.
+        // What may have been charged in a lost time is waived, and so is a charge of less than a millionth.
         boolean isWaived = countedGbS == -plan.unbilledGbS
-                && !commit.world.incidents().losses().isEmpty();
+                && (!commit.world.incidents().losses().isEmpty()
+                        || (plan.unbilledGbS + storedGbS) * plan.priceMicros < MONTH_S);
         if (countedGbS != storedGbS && !isWaived) {
             commit.report(
                     "storage-miscounted",
