@@ -97,7 +97,7 @@ public record Servers(Grid grid) {
         return cluster;
     }
 
-    /** A server that was set up anew takes the place of its former agent. */
+    /** A server that was reinstalled replaces its former agent. */
     private Server add(Cluster cluster, String node, Cluster credentials) {
         String digest = credentials.secretDigest;
         if (cluster.secretDigest.equals(digest)

@@ -95,7 +95,7 @@ public final class GridTransaction {
         }
     }
 
-    /** Says that the open transaction has no document yet, so that its cost need not grow with the market. */
+    /** Limits what the open transaction compares. Call it before the transaction takes its first document. */
     public void narrow(Scope newScope) {
         scope = newScope;
     }

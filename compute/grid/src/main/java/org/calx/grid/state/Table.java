@@ -105,7 +105,7 @@ public final class Table<T extends Document> {
         return open.get(id);
     }
 
-    /** A document, open or not. A closed one is read anew by each transaction, and only that one stores its changes. */
+    /** A document, open or not. Each transaction reloads a closed one, and stores only the changes to its own copy. */
     public Optional<T> find(long id) {
         return Optional.ofNullable(grid.documents.find(type, id))
                 .map(grid.transaction::obtain)
