@@ -3,7 +3,6 @@ package org.calx.cluster;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.client.AeronArchive;
-import io.aeron.archive.client.ArchiveException;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
@@ -89,8 +88,9 @@ final class MediaThread implements AutoCloseable {
         MediaDriver driver = null;
         Archive archive = null;
         try {
+            InterruptedRecordings.stop(folder.archive().toPath());
             driver = MediaDriver.launch(driverContext());
-            archive = launchArchive(driver);
+            archive = Archive.launch(archiveContext(driver));
             started.complete(null);
             work(archive.invoker(), driver.context().systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED));
         } catch (Throwable e) {
@@ -99,19 +99,6 @@ final class MediaThread implements AutoCloseable {
             }
         } finally {
             CloseHelper.quietCloseAll(archive, driver);
-        }
-    }
-
-    /** Starts the archive, without what was torn off at the end of a recording. */
-    private Archive launchArchive(MediaDriver driver) {
-        while (true) {
-            try {
-                return Archive.launch(archiveContext(driver));
-            } catch (ArchiveException e) {
-                if (!TornTail.cut(folder.archive(), e)) {
-                    throw e;
-                }
-            }
         }
     }
 
