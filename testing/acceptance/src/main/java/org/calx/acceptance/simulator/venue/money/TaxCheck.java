@@ -58,12 +58,12 @@ record TaxCheck(World world, Differences differences) implements Check {
                         .add(input)
                         .max(BigDecimal.ZERO)));
         List<JsonNode> papers = papers().filter(inCurrency).toList();
+        Predicate<JsonNode> isOwnSale = "agent".equals(role)
+                ? inSeries("FEES|COMMISSION").or(inSeries("RENT").and(this::billsStoredFiles))
+                : inSeries("FEES|RENT|OTHER");
         differences.compare(
-                "books",
-                "the output tax",
-                output,
-                tax(papers, "agent".equals(role) ? "FEES|COMMISSION" : "FEES|RENT|OTHER"));
-        differences.compare("books", "the input tax", input, tax(papers, "SELFBILL"));
+                "books", "the output tax", output, sum(papers.stream().filter(isOwnSale), "tax"));
+        differences.compare("books", "the input tax", input, sum(papers.stream().filter(inSeries("SELFBILL")), "tax"));
     }
 
     /** The house maker and the funds pay fees too, and get their papers when the month is closed. */
@@ -96,8 +96,16 @@ record TaxCheck(World world, Differences differences) implements Check {
                         .valueStream()));
     }
 
-    private static BigDecimal tax(List<JsonNode> papers, String series) {
-        return sum(
-                papers.stream().filter(paper -> paper.get("number").asString().matches("(" + series + ")-.*")), "tax");
+    /** An agent sells storage in its own name, on invoices that have no provider's rent. */
+    private boolean billsStoredFiles(JsonNode paper) {
+        return world.staff()
+                .read("private/grid.get_paper", "'number': %s", paper.get("number"))
+                .get("html")
+                .asString()
+                .contains("Stored files");
+    }
+
+    private static Predicate<JsonNode> inSeries(String series) {
+        return paper -> paper.get("number").asString().matches("(" + series + ")-.*");
     }
 }
