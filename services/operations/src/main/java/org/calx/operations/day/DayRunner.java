@@ -16,6 +16,7 @@ import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.calx.api.client.CommandOutcome;
 import org.calx.api.client.ExchangeClient;
+import org.calx.api.event.ExchangeEvent;
 import org.calx.api.internal.env.Environment;
 import org.calx.model.ClearingBounds;
 import org.calx.model.RejectReason;
@@ -79,8 +80,11 @@ public final class DayRunner {
     private final Map<MarketView, AtGate> atGates = new LinkedHashMap<>();
     private long lookedNs = Long.MIN_VALUE;
 
-    /** The rejected or held steps that are tried once more before their pause is over, because a caller waits. */
+    /** The rejected or held steps that are tried once more before their pause is over, because a caller waits or a fixing has come. */
     private final Set<String> promptedSteps = new HashSet<>();
+
+    /** Whether a fixing has come since the last look. It may let a rejected expiry pass. */
+    private boolean hasNewFixing;
 
     /** What the last look has put off; null for nothing. */
     private String deferred;
@@ -100,6 +104,7 @@ public final class DayRunner {
         this.listener = listener;
         closingMarks = new ClosingMarks(venue);
         client.addReader(closingMarks);
+        client.addReader((_, _, _, event) -> hasNewFixing |= event instanceof ExchangeEvent.FixingPublished);
         exerciseWindow = new ExerciseWindow(client, venue);
     }
 
@@ -138,6 +143,11 @@ public final class DayRunner {
             }
         } else if (lookedNs != Long.MIN_VALUE && nanoTime - lookedNs < LOOK_NS || !venue.isReady()) {
             return 0;
+        }
+        // After the answers, because a rejection may be older than the fixing.
+        if (hasNewFixing) {
+            promptedSteps.addAll(refused.keySet());
+            hasNewFixing = false;
         }
         lookedNs = nanoTime;
         deferred = null;

@@ -2,6 +2,7 @@ package org.calx.operations.venue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import org.calx.api.client.EventFeed;
@@ -72,6 +73,23 @@ class HeldExpiryTest {
         HeldExpiry held = status.heldExpiries().getFirst();
         assertThat(held.isLate(Instant.parse("2027-01-01T20:00:00Z"))).isFalse();
         assertThat(held.isLate(Instant.parse("2027-01-02T00:00:00Z"))).isTrue();
+    }
+
+    /** The wait is no longer a usual one then, so the status would fail until the next try. */
+    @Test
+    void aMonthExpiresAsSoonAsItsLastFixingIsFinal() {
+        RunVenue venue = new RunVenue(Instant.parse("2026-12-30T12:00:00Z"), LAST_OF_THE_YEAR);
+        venue.publishFixings(LAST_OF_THE_YEAR.withDayOfMonth(1), LAST_OF_THE_YEAR.minusDays(1));
+        venue.done(venue.operator.publishFixing(new Fixing(
+                RunVenue.PRODUCT, (int) LAST_OF_THE_YEAR.toEpochDay(), 2_500_000, 5, FixingStatus.PRELIMINARY)));
+        venue.startRunner();
+        venue.runUntil("2026-12-31T22:10:00Z");
+        assertThat(venue.steps()).noneMatch(step -> step.contains("expire"));
+
+        venue.publishFixing(LAST_OF_THE_YEAR);
+        venue.pass(Duration.ofSeconds(1));
+
+        assertThat(venue.steps()).contains("2026-12-31T22:10:01Z expire 1");
     }
 
     @Test
