@@ -63,11 +63,12 @@ record RuntimeRecovery(ServiceRuntime runtime, Supplier<Outbox> outbox) implemen
 
     @Override
     public void link(Transaction sql, CashEvents.Place events, String purpose, String deal) {
+        String kind = DealHooks.UNNUMBERED.equals(deal) ? null : DealHooks.kind(deal);
         PaymentLinks.addRecovered(
                 sql,
                 events.holdEvent(),
                 events.postedEvent(),
-                PaymentPurpose.of(purpose, DealHooks.kind(deal), DealHooks.number(deal)));
+                PaymentPurpose.of(purpose, kind, DealHooks.number(deal)));
     }
 
     @Override

@@ -192,14 +192,14 @@ public final class GridRecovery implements DealHooks {
     @Override
     public String name(Transaction sql, String key, List<Integer> accounts) {
         long id = DealHooks.number(key);
-        if (!key.equals(DealHooks.ofReference(id))) {
+        if (id == 0 || !key.equals(DealHooks.ofReference(id))) {
             return key;
         }
         return openDeals(key)
                 .filter(deal -> accounts.contains(deal.accountId))
                 .map(GridDeals::of)
                 .findFirst()
-                .orElse(new DealId(id == 0 ? GridDeals.BOND : GridDeals.LEASE, id))
+                .orElse(new DealId(GridDeals.LEASE, id))
                 .toString();
     }
 

@@ -20,6 +20,7 @@ import org.calx.service.money.Payment.Step;
 import org.calx.service.money.Payment.Subject;
 import org.calx.service.recovery.CashCommand;
 import org.calx.service.recovery.ClosedAccounts;
+import org.calx.service.recovery.DealHooks;
 import org.calx.service.recovery.EntryNote;
 import org.calx.service.recovery.EntryNote.Run;
 import org.calx.service.store.Transaction;
@@ -154,6 +155,8 @@ public record Payments(ServiceRuntime runtime, Currency currency, LongSupplier c
             adopt(sql, stored.getLast());
             PaymentLinks.add(sql, id, order.purpose, order.payingDeal);
             PaymentLinks.dealOf(order.purpose)
+                    .or(() -> Optional.of(DealHooks.UNNUMBERED)
+                            .filter(_ -> reference == Reference.SUBJECT && subject.id() == 0))
                     .ifPresent(deal -> runs.add(
                             reference == Reference.PAYMENT
                                     ? Run.ofPayment(id, deal, subject.units(), subject.purpose())

@@ -13,6 +13,9 @@ import tools.jackson.databind.JsonNode;
  * service {@link #notesPayments notes its payments} or {@link #sharesReferences shares references}, and otherwise that of {@link #ofReference}.
  */
 public interface DealHooks {
+    /** The key that all payments with the reference 0 share. Only their entries tell to which deals they belong. */
+    String UNNUMBERED = ofReference(0);
+
     /** The key of the deal whose payments have this reference. */
     static String ofReference(long reference) {
         return "deal " + reference;

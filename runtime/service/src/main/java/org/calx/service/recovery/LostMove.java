@@ -51,6 +51,11 @@ public record LostMove(
         return entry.map(EntryNote::type).orElse(PaymentItems.UNKNOWN_PURPOSE);
     }
 
+    /** Returns the deal of its entry, or that of all unnumbered payments if the log names none. */
+    public String entryDeal() {
+        return entry.map(EntryNote::deal).orElse(DealHooks.UNNUMBERED);
+    }
+
     LostMove with(CashCommand otherCash, Witness otherWitness) {
         return new LostMove(otherCash, otherWitness, timeNs, purpose, units, entry);
     }

@@ -62,10 +62,17 @@ public record OpenItems(Transaction sql) {
         return TABLE.select(sql, "is_open = ? AND kind = ? ORDER BY id", true, kind);
     }
 
-    /** Returns all items with a deal's lost payments or corrections, also the closed ones. */
+    /** Returns all items that may have a deal's lost payments or corrections, also the closed ones. */
     public List<OpenItem> paymentsOf(String deal, long number) {
-        return TABLE.select(sql, "kind = ? AND item_key LIKE ? ORDER BY id", Recovery.PAYMENTS, "% " + number).stream()
-                .filter(item -> item.difference.deal().equals(deal))
+        return TABLE
+                .select(
+                        sql,
+                        "kind = ? AND (item_key LIKE ? OR item_key = ?) ORDER BY id",
+                        Recovery.PAYMENTS,
+                        "% " + number,
+                        DealHooks.UNNUMBERED)
+                .stream()
+                .filter(item -> item.difference.deal().equals(deal) || DealHooks.UNNUMBERED.equals(item.key()))
                 .toList();
     }
 

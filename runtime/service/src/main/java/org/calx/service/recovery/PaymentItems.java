@@ -91,9 +91,13 @@ record PaymentItems(RecoveryHost host, DealHooks hooks) implements Remedy {
                 new Successors(host, hooks, sql).lostAccount(key, moves).filter(_ -> obstacle.isEmpty());
         Optional<String> remark =
                 obstacle.or(() -> lostId.map(id -> "account " + id + " is lost, so name its customer's new account"));
+        List<String> entryDeals =
+                moves.stream().map(LostMove::entryDeal).distinct().toList();
         Difference difference = Difference.of(
                         Recovery.PAYMENTS,
-                        hooks.name(sql, key, accounts(cash)),
+                        DealHooks.UNNUMBERED.equals(key) && entryDeals.size() == 1
+                                ? entryDeals.getFirst()
+                                : hooks.name(sql, key, accounts(cash)),
                         text + remark.map(reason -> "; " + reason).orElse(""),
                         accounts(cash).toArray(Integer[]::new))
                 .withKey(key)

@@ -3,6 +3,7 @@ package org.calx.grid.job.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
+import static org.calx.grid.Market.SELLER;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import org.calx.model.Currency;
 import org.calx.service.method.Caller;
 import org.calx.service.method.DataHandler;
 import org.calx.service.method.NoParams;
+import org.calx.service.money.journal.JournalApi.EntryPage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,6 +97,48 @@ class PaidStorageTest {
         passHours(2);
 
         assertThat(beforeMicros - cashMicros()).isEqualTo(120_000);
+    }
+
+    @Test
+    void aLostPaymentIsNamedAfterItsAccountAndShowsAmongItsEntries() throws IOException {
+        setLimit(1, PRICE);
+        put();
+        passHours(11);
+
+        market.loseCommitsOf(() -> passHours(1));
+        passHours(1);
+
+        assertThat(market.unlisted("get_open_items", Map.of()).findValuesAsString("deal"))
+                .containsExactly("account " + ALICE);
+        assertThat(lostAmounts(ALICE, "account")).isNotEmpty().allMatch("0.12"::equals);
+        assertThat(lostAmounts(ALICE, "bond")).isEmpty();
+    }
+
+    @Test
+    void lostPaymentsForStorageAndABondShowInTheirOwnJournals() throws IOException {
+        setLimit(1, PRICE);
+        put();
+        market.cluster(SELLER, 1, "2.00", 0);
+        market.allow(SELLER, 1_000);
+        passHours(11);
+
+        market.loseCommitsOf(() -> {
+            passHours(1);
+            market.call(SELLER, "set_bond", Map.of("amount", 50), JsonNode.class);
+        });
+        passHours(1);
+
+        assertThat(lostAmounts(ALICE, "account")).isNotEmpty().allMatch("0.12"::equals);
+        assertThat(lostAmounts(SELLER, "bond")).containsExactly("50");
+        assertThat(lostAmounts(SELLER, "account")).isEmpty();
+    }
+
+    private List<String> lostAmounts(int accountId, String kind) {
+        return market.call(accountId, "get_entries", Map.of("kind", kind), EntryPage.class).entries().stream()
+                .filter(entry -> entry.lost().isPresent())
+                .flatMap(entry -> entry.legs().stream())
+                .map(leg -> leg.amount().stripTrailingZeros().toPlainString())
+                .toList();
     }
 
     @Test

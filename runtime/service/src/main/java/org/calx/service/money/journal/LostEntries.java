@@ -38,6 +38,8 @@ record LostEntries(Transaction sql, DealId deal) {
             Map<Head, List<Leg>> entries = new LinkedHashMap<>();
             Stream.concat(item.pastMoves.stream(), item.moves.stream())
                     .filter(move -> move.witness() != LostMove.Witness.STORE)
+                    .filter(move ->
+                            List.of(item.difference.deal(), move.entryDeal()).contains(deal.toString()))
                     .forEach(move -> entries.computeIfAbsent(head(move), _ -> new ArrayList<>())
                             .add(leg(move)));
             String outcome = item.decision == null ? "open" : Recovery.outcomeOf(item.decision);
