@@ -13,15 +13,28 @@ final class RuntimeStatus {
     /** @param stream null for a service without a store */
     static void addTo(
             ServiceProcess process, ServiceRuntime runtime, Service service, StoredStream stream, LongSupplier nowNs) {
-        process.addStatus(() -> ProblemStatus.ask(runtime, () -> status(runtime, service, stream, nowNs.getAsLong()))
-                .join());
+        process.addStatus(() -> stream != null && stream.backlog().isThrottling()
+                ? throttlingStatus(runtime, stream)
+                : ProblemStatus.ask(runtime, () -> status(runtime, service, stream, nowNs.getAsLong()))
+                        .join());
         ProblemStatus.measure(runtime, process.metrics());
         process.metrics()
                 .counter("calx.service.events", "Number of the last event read", runtime.client()::lastEventSequence);
         if (stream != null) {
             process.metrics().counter("calx.service.cursor", "Number of the last event stored", stream::cursor);
+            process.metrics()
+                    .counter(
+                            "calx.service.throttles",
+                            "How often its store has throttled new orders",
+                            stream.backlog()::throttles);
         }
         service.addMetrics(process.metrics());
+    }
+
+    /** The service's thread is too busy to be asked. */
+    private static Map<String, Object> throttlingStatus(ServiceRuntime runtime, StoredStream stream) {
+        long lastEvent = runtime.client().lastEventSequence();
+        return Map.of("lastEventSequence", lastEvent, "cursor", stream.cursor(), "problem", Backlog.THROTTLING);
     }
 
     private static Map<String, Object> status(

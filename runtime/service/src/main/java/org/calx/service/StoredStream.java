@@ -12,7 +12,6 @@ import org.calx.api.client.EncodedCommand;
 import org.calx.api.client.EventFeed;
 import org.calx.api.client.EventsMissingException;
 import org.calx.api.client.ExchangeClient;
-import org.calx.api.client.internal.Wakeups;
 import org.calx.api.event.ExchangeEvent;
 import org.calx.api.internal.env.Environment;
 import org.calx.app.ExitCode;
@@ -28,6 +27,7 @@ import org.calx.service.recovery.Recovery;
 import org.calx.service.store.Store;
 import org.calx.service.store.Transaction;
 import org.calx.support.due.DueWork;
+import org.calx.view.VenueMirror;
 import org.calx.view.internal.netting.Netting;
 
 /**
@@ -64,6 +64,7 @@ final class StoredStream implements AutoCloseable {
     private final Store store;
     private final Connection connection;
     private final ExchangeClient client;
+    private final VenueMirror venue;
     private final Standby standby;
     private final Service service;
     private final IntPredicate customers;
@@ -98,7 +99,8 @@ final class StoredStream implements AutoCloseable {
         gaps = runtime.gaps();
         connection = runtime.connection();
         client = runtime.client();
-        customers = Netting.customers(runtime.venue(), client.senderId());
+        venue = runtime.venue();
+        customers = Netting.customers(venue, client.senderId());
         this.store = store;
         this.standby = standby;
         this.service = service;
@@ -292,9 +294,9 @@ final class StoredStream implements AutoCloseable {
         commitSize.onCommit(stored, Environment.nanoTime() - startNs);
         cursor = unstored.sequence(stored - 1);
         wholeEvents -= stored;
-        if (backlog.onCommit(Environment.epochNs() - unstored.timestampNs(stored - 1), isBehind || wholeEvents > 0)) {
-            Wakeups.requestThrottle();
-        }
+        // In a rehearsal, log time is far from this machine's.
+        long lagNs = venue.estimatedLogNs() - unstored.timestampNs(stored - 1);
+        backlog.throttle(backlog.onCommit(lagNs, isBehind || wholeEvents > 0));
         unstored.removeFirst(stored);
     }
 
@@ -368,6 +370,10 @@ final class StoredStream implements AutoCloseable {
         return feed != null && isBehind;
     }
 
+    Backlog backlog() {
+        return backlog;
+    }
+
     /** Grows with each commit that changes more than the cursor. */
     long changes() {
         return changes;
@@ -386,5 +392,6 @@ final class StoredStream implements AutoCloseable {
         unstored.removeFirst(unstored.size());
         placeholderEvent = 0;
         wholeEvents = 0;
+        backlog.throttle(false);
     }
 }

@@ -90,12 +90,17 @@ public final class Wakeups {
         URGENCY.set(isUrgent);
     }
 
-    /** The calling reader cannot keep up, so the gateway in this process is to reject new orders for the next two seconds. */
-    public static void requestThrottle() {
+    /**
+     * The calling reader cannot keep up, so the gateway in this process is to throttle new orders for the next two seconds.
+     *
+     * @return false outside a node's process, where it has no effect
+     */
+    public static boolean requestThrottle() {
         Wakeups wakeups = OF_READER.get();
         if (wakeups != null) {
             wakeups.throttleUntilNs = Environment.nanoTime() + THROTTLE_NS;
         }
+        return wakeups != null;
     }
 
     /** Whether a reader of the node that the calling thread reads has just called {@link #requestThrottle}. */
