@@ -82,7 +82,7 @@ class OneMeaningTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"JSON", "FIX", "binary"})
-    void whileAServiceIsBehindRiskCanOnlyBeReduced(String name, @TempDir Path folder) {
+    void whileAServiceIsBehindRiskCanBeReducedButAddedOnlySlowly(String name, @TempDir Path folder) {
         try (CaseRunner runner = new CaseRunner(folder, port(name))) {
             runner.reset();
             Step buy = Step.parse("order b side=buy lots=3 type=limit price=251 tif=gtc");
@@ -95,8 +95,10 @@ class OneMeaningTest {
             for (int round = 0; round < 2; round++) {
                 runner.run(Step.parse("other side=buy lots=1 price=240"));
             }
-            for (String rejected : List.of(buy.line(), "amend a lots=2 price=245 tif=gtc")) {
-                assertThat(runner.run(Step.parse(rejected))).as(rejected).isFalse();
+            Step bid = Step.parse("order n side=buy lots=1 type=limit price=245 tif=ioc");
+            assertThat(runner.run(bid)).as("the account's first order").isTrue();
+            for (Step throttled : List.of(bid, Step.parse("amend a lots=2 price=245 tif=gtc"))) {
+                assertThat(acceptsThree(runner, throttled)).as(throttled.line()).isFalse();
             }
             for (String accepted : List.of(
                     "order r side=sell lots=1 type=limit price=249 tif=gtc reduce_only=yes",
@@ -107,8 +109,12 @@ class OneMeaningTest {
 
             // A service that hangs renews no report.
             runner.venue.isServiceBehind = false;
-            Poll.slowlyUntil("the throttle has ended", () -> runner.run(buy));
+            Poll.slowlyUntil("the throttle has ended", () -> acceptsThree(runner, bid));
         }
+    }
+
+    private static boolean acceptsThree(CaseRunner runner, Step step) {
+        return runner.run(step) && runner.run(step) && runner.run(step);
     }
 
     /** What release 038e8265 did at each port. The other account bids 249. */

@@ -278,7 +278,8 @@ public final class Dispatcher {
     public void admitNext(Session session, String name) {
         Method method = methods.findOwn(name);
         rates.count(session.limitKey(), method.weight());
-        overload.admit(method, NO_PARAMS);
+        overload.admit(method);
+        overload.throttle(method, NO_PARAMS, session.identity());
     }
 
     /** How long {@link #pause} would wait, for a caller that must not block. */
@@ -319,14 +320,16 @@ public final class Dispatcher {
         }
         rates.count(CallRunner.caller(session, method, params), method.weight());
         leader.admit(method);
-        overload.admit(method, params);
+        overload.admit(method);
         if (method.name().equals(SIGN_IN)
                 || method.name().startsWith("public/identity.")
                 || method.name().equals("public/calx.set_up")
                 || method.name().equals("public/calx.sign_in_operator")) {
             gate.passSignIn();
         }
-        return callers.identity(session, params, method.access());
+        Identity identity = callers.identity(session, params, method.access());
+        overload.throttle(method, params, identity);
+        return identity;
     }
 
     /** An error for a request that is not run, with its id if it has one. */
