@@ -63,7 +63,15 @@ record FundStakes(Commit commit, Doc fund) {
                 : commit.log.settledValueMicros(symbol);
     }
 
+    /** An expired month can be delisted before the next NAV. Its result is then in the account's cash. */
+    private long moveMicros(String symbol, ToLongFunction<String> valueMicros) {
+        return commit.log.isListed(symbol) ? valueMicros.applyAsLong(symbol) - lastPrice(symbol) : 0;
+    }
+
     private long size(String symbol) {
+        if (!commit.log.isListed(symbol)) {
+            return 0;
+        }
         return commit.log
                 .account(fund.owner())
                 .position(commit.log.instrument(symbol))
@@ -80,6 +88,9 @@ record FundStakes(Commit commit, Doc fund) {
     }
 
     long targetSize(String symbol) {
+        if (!commit.log.isListed(symbol)) {
+            return 0;
+        }
         return fund.at("legs").at(symbol).get("target_lots")
                 * commit.log.instrument(symbol).spec.unitsPerLot();
     }
@@ -104,7 +115,7 @@ record FundStakes(Commit commit, Doc fund) {
                 fill(of(accountId), symbol, own);
                 ownVolumes.merge(accountId, Math.abs(own), Long::sum);
             }
-            restMicros += filled * (commit.log.indexValueMicros(symbol) - lastPrice(symbol));
+            restMicros += filled * moveMicros(symbol, commit.log::indexValueMicros);
             volume += Math.abs(filled);
             seen.add("size", filled);
         }
@@ -120,7 +131,7 @@ record FundStakes(Commit commit, Doc fund) {
     }
 
     private void fill(Doc stake, String symbol, long size) {
-        stake.add(VALUE, -size * (commit.log.indexValueMicros(symbol) - lastPrice(symbol)))
+        stake.add(VALUE, -size * moveMicros(symbol, commit.log::indexValueMicros))
                 .part("open")
                 .add(symbol, -size);
     }
@@ -151,8 +162,7 @@ record FundStakes(Commit commit, Doc fund) {
     /** Returns what some sizes gain from the last NAV to the new settlement. */
     long gainMicros(ToLongFunction<String> sizes) {
         return fund.keys("seen").stream()
-                .mapToLong(symbol ->
-                        sizes.applyAsLong(symbol) * (commit.log.settledValueMicros(symbol) - lastPrice(symbol)))
+                .mapToLong(symbol -> sizes.applyAsLong(symbol) * moveMicros(symbol, commit.log::settledValueMicros))
                 .sum();
     }
 

@@ -162,6 +162,10 @@ final class LogFacts {
         return mirror.listings().productByCode(code).orElseThrow();
     }
 
+    boolean isListed(String symbol) {
+        return mirror.listings().bySymbol(symbol).isPresent();
+    }
+
     InstrumentView instrument(String symbol) {
         return mirror.listings().bySymbol(symbol).orElseThrow();
     }

@@ -221,6 +221,7 @@ final class UnitLoanRules extends DealRules {
         SetStressMargin stress = log.product(funds.terms(fund).text("product")).stressMargin();
         long stressBps = stress.isOn() ? stress.upBps() : DEFAULT_STRESS_BPS;
         return fund.keys("legs").stream()
+                .filter(log::isListed)
                 .map(symbol -> fraction(
                         log.indexValueMicros(symbol), fund.at("legs").at(symbol).get("price_micros")))
                 .reduce(BigDecimal.ONE, BigDecimal::max)
