@@ -59,9 +59,11 @@ public final class BucketMark {
             PlaceMark mark = new PlaceMark(
                     run.resolve("files.place"), folder.resolve(".calx-files").toString());
             Path venue = run.resolve("..").normalize();
+            // A confined service sees each of its folders as a disk of its own, and cannot keep a note.
+            boolean isConfined = StrictFiles.exists(run) && !Files.isWritable(run);
             if (mark.isExpected()
                     || !folder.startsWith(venue)
-                    || !device(folder).equals(device(venue))) {
+                    || !isConfined && !device(folder).equals(device(venue))) {
                 mark.claimFolder();
             }
         } catch (IOException e) {
