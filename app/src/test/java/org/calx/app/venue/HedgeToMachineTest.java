@@ -52,6 +52,7 @@ class HedgeToMachineTest {
     private Path folder;
     private InProcessVenue inProcess;
     private Running process;
+    private int gridAgentId;
     private String url;
     private SimulatedCluster cluster;
 
@@ -160,6 +161,10 @@ class HedgeToMachineTest {
                             "key", "create", "--json", "--account", account, "--scopes", "read,trade,provider")));
         }
         String token = call(PROVIDER, "grid.create_join_token", "").get("token").asString();
+        gridAgentId = connection(PROVIDER)
+                .call("public/grid.get_info", ApiJson.MAPPER.createObjectNode())
+                .get("agent_id")
+                .asInt();
         SimulatedCluster joining = new SimulatedCluster(
                 new AgentClient((method, params) -> connection(PROVIDER).call(method, params)), "a".repeat(64));
         joining.join(token, "hall", "US");
@@ -256,10 +261,10 @@ class HedgeToMachineTest {
     }
 
     private void allow(int account, int amount) {
-        JsonNode agent = connection(account)
-                .call("public/grid.get_info", ApiJson.MAPPER.createObjectNode())
-                .get("agent_id");
-        call(account, "calx.set_allowance", "'currency': 'USD', 'amount': %d, 'agent_id': %s".formatted(amount, agent));
+        call(
+                account,
+                "calx.set_allowance",
+                "'currency': 'USD', 'amount': %d, 'agent_id': %s".formatted(amount, gridAgentId));
     }
 
     private static Predicate<JsonNode> is(String state) {
