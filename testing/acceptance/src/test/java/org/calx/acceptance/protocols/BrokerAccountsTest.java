@@ -98,6 +98,10 @@ class BrokerAccountsTest {
             venue.operate("member", "assign", "--account", account, "--member", 1, "--as", "INDIVIDUAL");
             key(account, folder.resolve("broker/client-keys/sh/" + name + ".json"));
         }
+        // Until a venue has answered, the broker's date is the machine's.
+        until("the broker has the venue's date", () -> Calx.run("broker", "status", "--dir", folder.resolve("broker"))
+                .out()
+                .contains("2026-12-01"));
         office("reconcile", "--closing", 100_000, "--date", "2026-12-01");
         logins.put(
                 "carol",
