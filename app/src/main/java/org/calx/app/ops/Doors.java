@@ -46,9 +46,9 @@ public final class Doors implements AutoCloseable {
     /** The other gateways, as this one asks them about logins. */
     @Internal
     public Peers peers(MasterKey master) {
-        List<String> doors =
+        List<String> endpoints =
                 settings.gatewayDoors().stream().map(HostPort::toString).toList();
-        return new Peers(settings.sender(), master, doors, (door, path) -> client.post(door, path, Peers.PATIENCE));
+        return new Peers(settings.sender(), master, endpoints, (at, path) -> client.post(at, path, Peers.TIMEOUT));
     }
 
     private static CompletableFuture<ProcessState> later(Supplier<ProcessState> question) {

@@ -32,7 +32,7 @@ public final class Peers {
     public static final String PATH = "/logins";
 
     /** How long a question waits for its turn, and then for its answer. */
-    public static final Duration PATIENCE = Duration.ofSeconds(2);
+    public static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** Open questions to one gateway. Its admin endpoint accepts no more new connections at once. */
     private static final int MAX_OPEN = 16;
@@ -146,7 +146,7 @@ public final class Peers {
 
         Optional<JsonNode> ask(ObjectNode question) {
             try {
-                if (Waits.tryAcquire(turns, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                if (Waits.tryAcquire(turns, TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                     try {
                         return send(question);
                     } finally {

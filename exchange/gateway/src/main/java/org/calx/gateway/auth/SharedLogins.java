@@ -1,10 +1,12 @@
 package org.calx.gateway.auth;
 
 import java.lang.ref.WeakReference;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.calx.api.internal.env.Waits;
 import org.calx.gateway.json.Json;
@@ -23,6 +25,7 @@ import tools.jackson.databind.node.ObjectNode;
 @NullMarked
 final class SharedLogins {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final Duration MAX_LOGOUT_RETRY = Duration.ofDays(1);
 
     private final Authenticator local;
 
@@ -55,21 +58,19 @@ final class SharedLogins {
         throwError(answer);
         Identity identity = read(answer);
         // The issuer has found the key live, so it may be newer than this gateway's last event.
-        Waits.until(() -> local.checks().isLive(identity.keyId()), Peers.PATIENCE, POLL_NS);
+        Waits.until(() -> local.checks().isLive(identity.keyId()), Peers.TIMEOUT, POLL_NS);
         return new Authenticator.Login(local.requireRegistered(identity), answer.withObjectProperty("tokens"));
     }
 
-    /** Ends a login at the other gateways. An issuer that may only be cut off is tried until it answers. */
+    /** Ends a login at the other gateways. An issuer that may only be cut off is tried until it answers, for a day at most. */
     void logout(Identity identity) {
         ObjectNode question = question("logout").setAll(write(identity));
-        Optional<String> issuer = identity.signIn().issuer;
-        if (issuer.isPresent() && peers.ask(issuer.get(), question).isEmpty()) {
-            Thread.startVirtualThread(() -> Waits.untilInterrupted(() -> {
-                while (peers.ask(issuer.get(), question).isEmpty()) {
-                    Waits.sleep(Peers.PATIENCE);
-                }
-            }));
-        }
+        identity.signIn().issuer.ifPresent(issuer -> {
+            BooleanSupplier delivered = () -> peers.ask(issuer, question).isPresent();
+            if (!delivered.getAsBoolean()) {
+                Thread.startVirtualThread(() -> Waits.until(delivered, MAX_LOGOUT_RETRY, Peers.TIMEOUT.toNanos()));
+            }
+        });
         peers.askAll(question);
     }
 
