@@ -96,7 +96,8 @@ calx job download "$job" results
 say "the first server was lost, and the job has resumed"
 
 mkdir laptop && cd laptop
-OMP_NUM_THREADS=1 GLOO_SOCKET_IFNAME=lo /opt/bin/python /opt/bin/torchrun --nproc-per-node 2 --master-addr 127.0.0.1 ../src/train.py >../run.log 2>&1
+# A job inherits no variables, and one such as OPENBLAS_CORETYPE would change the last bits of the weights.
+env -i OMP_NUM_THREADS=1 GLOO_SOCKET_IFNAME=lo /opt/bin/python /opt/bin/torchrun --nproc-per-node 2 --master-addr 127.0.0.1 ../src/train.py >../run.log 2>&1
 /opt/bin/python ../src/train.py compare ../results/out/40 out/40 ../halfway/out/20
 cd .. && ip link set cable1 up
 is_empty() { ! compgen -G 'server?/leases/[0-9]*'; }
