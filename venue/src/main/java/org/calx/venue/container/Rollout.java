@@ -18,10 +18,12 @@ record Rollout(KubernetesApi api, String statefulSet, int ordinal) {
         }
     }
 
-    /** Whether this pod is ready while a lower one is down. Deletes that one if it is outdated, which Kubernetes would do only later. */
+    /** Whether this pod is ready, and being replaced, while a lower one is down. Deletes that one if it is outdated, which Kubernetes would do only later. */
     boolean mustWait() throws IOException {
         JsonNode set = api.get("statefulsets/" + statefulSet);
-        if (!isPresent(set) || !isReady(api.get("pods/" + statefulSet + "-" + ordinal))) {
+        boolean isReplaced =
+                isPresent(set) && ordinal < set.at("/spec/replicas").asInt();
+        if (!isReplaced || !isReady(api.get("pods/" + statefulSet + "-" + ordinal))) {
             return false;
         }
         for (int lower = 0; lower < ordinal; lower++) {

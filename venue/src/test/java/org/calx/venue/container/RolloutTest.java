@@ -40,7 +40,7 @@ class RolloutTest {
     void aReadyPodWaitsForLowerOnesAndDeletesThoseThatAreDownAndOutdated(
             String first, String second, String third, int stopping, boolean waits, int deleted) throws Exception {
         server.objects.clear();
-        server.put(SET, "{\"status\": {\"updateRevision\": \"old\"}}");
+        server.put(SET, statefulSet(3));
         List<String> states = List.of(first, second, third);
         for (int ordinal = 0; ordinal < states.size(); ordinal++) {
             if (!states.get(ordinal).equals("gone")) {
@@ -55,8 +55,15 @@ class RolloutTest {
         assertThat(rollout.mustWait()).isEqualTo(waits);
         assertThat(server.objects).containsExactlyInAnyOrderElementsOf(kept);
 
+        server.put(SET, statefulSet(0));
+        assertThat(rollout.mustWait()).as("after kubectl scale --replicas=0").isFalse();
+
         server.objects.remove(SET);
         assertThat(rollout.mustWait()).as("after helm uninstall").isFalse();
+    }
+
+    private static String statefulSet(int replicas) {
+        return "{\"spec\": {\"replicas\": %d}, \"status\": {\"updateRevision\": \"old\"}}".formatted(replicas);
     }
 
     private static String pod(String state) {
