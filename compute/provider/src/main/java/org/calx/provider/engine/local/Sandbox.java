@@ -100,17 +100,9 @@ public final class Sandbox {
 
     /** The command of {@link org.calx.provider.engine.Engine#packer}, in which a tenant's links lead to none of this machine's data. */
     public static List<String> packer(Path files, Path work, int uid) {
-        List<String> command = base(true, Optional.empty());
-        command.addAll(List.of(
-                "--ro-bind",
-                files.toString(),
-                "/calx",
-                "--ro-bind",
-                work.toString(),
-                "/work",
-                "--chdir",
-                "/work",
-                "--"));
+        List<String> command = base(Tools.system());
+        command.addAll(List.of("--ro-bind", files.toString(), "/calx", "--ro-bind", work.toString(), "/work"));
+        command.addAll(words("--chdir /work --"));
         command.addAll(become(uid, List.of()));
         command.addAll(words("/bin/sh /calx/pack.sh /calx"));
         return command;
