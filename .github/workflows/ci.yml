@@ -109,7 +109,7 @@ jobs:
         with:
           distribution: Ubuntu-24.04
           wsl-version: 2
-          additional-packages: ca-certificates curl
+          additional-packages: ca-certificates curl unzip
       - name: Start the demo and fetch its page
         shell: wsl-bash {0}
         # These are the files that Git for Windows has written. A build on Windows' own disk would be many times slower.

@@ -40,6 +40,12 @@ class PortabilityTest {
         assertThat(SourceTree.lines(tree.root().resolve(".gitattributes"))).contains("* -text");
     }
 
+    @Test
+    void theWorkflowInstallsWhatTheMavenWrapperNeedsAndUbuntuInWslLacks() {
+        assertThat(SourceTree.lines(tree.root().resolve(".github/workflows/ci.yml")))
+                .anyMatch(line -> line.matches(" *additional-packages:.* unzip\\b.*"));
+    }
+
     /** The packages are made on Linux. */
     @Test
     void theLaunchersUseNoFlagThatOnlyGnuToolsHave() {
