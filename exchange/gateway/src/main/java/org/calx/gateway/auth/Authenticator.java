@@ -109,7 +109,9 @@ public final class Authenticator {
         String nonce = params.optionalText("nonce").orElse("");
         String data = params.optionalText("data").orElse("");
         String text = timestamp + "\n" + nonce + "\n" + data;
-        return signed(params.text("client_id"), timestamp, nonce, text, params.text("signature"));
+        Identity identity = signed(params.text("client_id"), timestamp, nonce, text, params.text("signature"));
+        shared.announceSignature(identity.keyId(), params.text("signature"));
+        return identity;
     }
 
     /**
@@ -253,8 +255,10 @@ public final class Authenticator {
         if (!SigningKey.isSignature(sender.key(), text.getBytes(StandardCharsets.UTF_8), signature)) {
             throw KeyChecks.wrong();
         }
-        long now = requirePresent(timestamp);
-        used.use("operator " + sender.senderId(), HexFormat.of().formatHex(signature), now);
+        String signer = "operator " + sender.senderId();
+        String hex = HexFormat.of().formatHex(signature);
+        used.use(signer, hex, requirePresent(timestamp));
+        shared.announceSignature(signer, hex);
         return sender;
     }
 

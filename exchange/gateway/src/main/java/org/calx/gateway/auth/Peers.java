@@ -95,6 +95,11 @@ public final class Peers {
                 .findFirst();
     }
 
+    /** Sends a question to all, and waits for none. */
+    void broadcast(ObjectNode question) {
+        all.forEach(peer -> Thread.startVirtualThread(() -> peer.ask(question)));
+    }
+
     /** Asks all at once. A gateway that has missed its last question is not waited for, so that it delays nobody while it is down. */
     List<JsonNode> askAll(ObjectNode question) {
         var pending = all.stream()

@@ -76,8 +76,16 @@ final class SharedLogins {
 
     /** Marks a request's signature as used at all gateways that answer. @throws RpcException if one has seen it before */
     void useSignature(String keyId, String signature) {
-        peers.askAll(question("use").put("key", keyId).put("signature", signature))
-                .forEach(SharedLogins::throwError);
+        peers.askAll(use(keyId, signature)).forEach(SharedLogins::throwError);
+    }
+
+    /** The same for a login's signature. It does not wait, since clients sign in again just when a gateway has fallen silent. */
+    void announceSignature(String keyId, String signature) {
+        peers.broadcast(use(keyId, signature));
+    }
+
+    private static ObjectNode use(String keyId, String signature) {
+        return question("use").put("key", keyId).put("signature", signature);
     }
 
     ObjectNode answer(ObjectNode question) {

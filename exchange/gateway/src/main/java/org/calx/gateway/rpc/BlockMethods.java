@@ -99,12 +99,7 @@ final class BlockMethods {
         }
         Params trade = trades.getFirst();
         InstrumentView instrument = trade.instrument(context.listings());
-        Side ofMaker =
-                switch (trade.text("direction")) {
-                    case "buy" -> Side.BUY;
-                    case "sell" -> Side.SELL;
-                    default -> throw RpcException.invalid("direction", "must be buy or sell");
-                };
+        Side ofMaker = trade.direction();
         boolean isMaker =
                 switch (params.text("role")) {
                     case "maker" -> true;

@@ -19,7 +19,7 @@ final class CancelSelection {
                 params.has("instrument_name") ? params.instrument(listings).spec.instrumentId() : 0;
         int kinds = kinds(params.optionalText("kind").orElse("any"));
         int states = states(params.optionalText("type").orElse("all"));
-        int sides = sides(params.optionalText("side").orElse("any"));
+        int sides = sides(params, "any");
         long sessionId = params.optionalWhole("session_id").orElse(0L);
         String label = label(params);
         String currency = params.optionalText("currency").orElse("any");
@@ -77,9 +77,10 @@ final class CancelSelection {
         };
     }
 
-    private static int sides(String side) {
-        return switch (side) {
-            case "any" -> 0;
+    /** @param both the method's word for both sides, which is also the default */
+    static int sides(Params params, String both) {
+        return switch (params.optionalText("side").orElse(both)) {
+            case String side when side.equals(both) -> 0;
             case "buy" -> OrderSelection.BUYS;
             case "sell" -> OrderSelection.SELLS;
             default -> throw RpcException.invalid("side", "must be buy or sell");

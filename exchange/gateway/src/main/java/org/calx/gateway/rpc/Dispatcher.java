@@ -333,11 +333,9 @@ public final class Dispatcher {
         rates.count(CallRunner.caller(session, method, params), method.weight());
         leader.admit(method);
         overload.admit(method);
-        if (method.name().equals(SIGN_IN)
+        if (OwnWrites.SIGN_INS.contains(method.name())
                 || method.access().isPrivate() && callers.asksIssuer(session, params)
-                || method.name().startsWith("public/identity.")
-                || method.name().equals("public/calx.set_up")
-                || method.name().equals("public/calx.sign_in_operator")) {
+                || method.name().startsWith("public/identity.")) {
             gate.passSignIn();
         }
         return callers.identity(session, params, method.access());

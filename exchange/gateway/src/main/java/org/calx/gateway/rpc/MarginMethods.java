@@ -161,12 +161,7 @@ final class MarginMethods {
 
     private HypotheticalOrder order(Params params) {
         InstrumentView instrument = params.instrument(context.listings());
-        Side side =
-                switch (params.text("direction")) {
-                    case "buy" -> Side.BUY;
-                    case "sell" -> Side.SELL;
-                    default -> throw RpcException.invalid("direction", "must be buy or sell");
-                };
+        Side side = params.direction();
         long lots = lots(OrderNumbers.lots(params), "amount");
         long ticks = params.has("price") ? OrderNumbers.ticks(params, instrument) : marketTicks(instrument, side);
         return new HypotheticalOrder(instrument, side, ticks, lots);

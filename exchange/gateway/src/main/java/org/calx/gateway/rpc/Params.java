@@ -11,6 +11,7 @@ import org.calx.gateway.internal.json.FlatParams;
 import org.calx.gateway.json.Json;
 import org.calx.model.Decimals;
 import org.calx.model.RejectReason;
+import org.calx.model.Side;
 import org.calx.view.InstrumentView;
 import org.calx.view.Listings;
 import tools.jackson.core.JacksonException;
@@ -188,6 +189,14 @@ public final class Params {
         } catch (ArithmeticException | NumberFormatException e) {
             throw RpcException.invalid(name, "must be a whole number");
         }
+    }
+
+    Side direction() {
+        return switch (text("direction")) {
+            case "buy" -> Side.BUY;
+            case "sell" -> Side.SELL;
+            default -> throw RpcException.invalid("direction", "must be buy or sell");
+        };
     }
 
     /** An amount of money in micros, which may be below zero. */

@@ -5,7 +5,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.calx.gateway.json.Json;
 import org.calx.gateway.shape.QuoteRequestShape;
-import org.calx.model.OrderSelection;
 import org.calx.view.InstrumentView;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ArrayNode;
@@ -33,13 +32,7 @@ final class QuoteRequestMethods {
         Params params = call.params();
         int instrumentId = params.instrument(context.listings()).spec.instrumentId();
         long lots = params.has("amount") ? OrderNumbers.lots(params) : 0;
-        int sides =
-                switch (params.optionalText("side").orElse("")) {
-                    case "" -> 0;
-                    case "buy" -> OrderSelection.BUYS;
-                    case "sell" -> OrderSelection.SELLS;
-                    default -> throw RpcException.invalid("side", "must be buy or sell");
-                };
+        int sides = CancelSelection.sides(params, "");
         long timeoutMs = params.optionalWhole("timeout").orElse(USUAL_TIMEOUT_MS);
         if (timeoutMs < MIN_TIMEOUT_MS || timeoutMs > MAX_TIMEOUT_MS) {
             throw RpcException.invalid(

@@ -35,6 +35,9 @@ final class GatewayPair implements AutoCloseable {
     /** The questions that either has begun to send. */
     final AtomicInteger questions = new AtomicInteger();
 
+    /** The questions that have got an answer. */
+    final AtomicInteger answered = new AtomicInteger();
+
     volatile boolean isCut;
 
     /** Questions wait for it. */
@@ -74,10 +77,12 @@ final class GatewayPair implements AutoCloseable {
                 .build();
         try {
             release.await();
-            return isCut
-                    ? Optional.empty()
-                    : Optional.of(answers.apply(
-                            http.send(request, BodyHandlers.ofString()).body()));
+            if (isCut) {
+                return Optional.empty();
+            }
+            String answer = http.send(request, BodyHandlers.ofString()).body();
+            answered.incrementAndGet();
+            return Optional.of(answers.apply(answer));
         } catch (IOException | InterruptedException _) {
             return Optional.empty();
         }

@@ -151,7 +151,7 @@ class OperatorDoorTest {
         return client.error("public/calx.operate", params).get("message").asString();
     }
 
-    private static String signIn(SigningKey key, long timestamp) {
+    static String signIn(SigningKey key, long timestamp) {
         byte[] text = ("calx operator reads\n" + timestamp + "\nonce").getBytes(StandardCharsets.UTF_8);
         return "{\"public_key\":\"%s\",\"timestamp\":%d,\"nonce\":\"once\",\"signature\":\"%s\"}"
                 .formatted(key.publicKey().hex(), timestamp, HEX.formatHex(key.sign(text)));

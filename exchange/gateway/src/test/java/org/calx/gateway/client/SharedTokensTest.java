@@ -263,6 +263,19 @@ class SharedTokensTest {
     }
 
     @Test
+    void aClientThatKeepsSendingALostTokenLocksOutNoOtherTokenOfItsAddress() {
+        JsonNode lost = login(pair.first, "");
+        JsonNode neighbour = login(pair.second, "");
+        pair.isCut = true;
+
+        Poll.until(
+                "it is limited",
+                () -> use(pair.second, POSITIONS, lost).toString().contains("too_many_requests"));
+
+        use(pair.second, POSITIONS, neighbour).required("result");
+    }
+
+    @Test
     void aMadeUpTokenCausesNoQuestion() {
         String real = access(login(pair.first, ""));
         String otherRandom = real.replaceFirst("\\.\\w", ".x");
