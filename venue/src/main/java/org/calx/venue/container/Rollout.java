@@ -13,12 +13,22 @@ import tools.jackson.databind.JsonNode;
 record Rollout(KubernetesApi api, String statefulSet, int ordinal) {
     static void main(String[] arguments) throws IOException, InterruptedException {
         ContainerVariables variables = new ContainerVariables(System.getenv());
-        while (new Rollout(variables.kubernetes(), arguments[0], variables.node()).mustWait()) {
+        Rollout rollout = new Rollout(variables.kubernetes(), arguments[0], variables.node());
+        for (boolean waits = rollout.mustWait(); waits; waits = rollout.mustStillWait()) {
             Waits.sleep(2_000);
         }
     }
 
-    /** Whether this pod is ready, and being replaced, while a lower one is down. Deletes that one if it is outdated, which Kubernetes would do only later. */
+    /** Once a lower pod was seen down, an error of the API server is no sign that it is back. */
+    boolean mustStillWait() {
+        try {
+            return mustWait();
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    /** Whether this ready pod is replaced while a lower one is down. Deletes that one if outdated, which Kubernetes does only later. */
     boolean mustWait() throws IOException {
         JsonNode set = api.get("statefulsets/" + statefulSet);
         boolean isReplaced =

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,22 @@ class RolloutTest {
 
         server.objects.remove(SET);
         assertThat(rollout.mustWait()).as("after helm uninstall").isFalse();
+    }
+
+    @Test
+    void anErrorOfTheApiServerEndsNoWait() throws Exception {
+        server.objects.clear();
+        server.put(SET, statefulSet(3));
+        server.put(POD + 1, pod("new ready stopping"));
+        Rollout rollout = new Rollout(new ContainerVariables(server.permit("GET")).kubernetes(), "venue", 1);
+        assertThat(rollout.mustWait()).isTrue();
+
+        server.put(POD + 0, pod("old ready"));
+        server.permit();
+        assertThat(rollout.mustStillWait()).isTrue();
+
+        server.permit("GET");
+        assertThat(rollout.mustStillWait()).isFalse();
     }
 
     private static String statefulSet(int replicas) {
