@@ -47,6 +47,12 @@ class SimulatorTest {
     }
 
     @Test
+    void aMarginCallCancelsTheOpeningOrdersOfADefaulter() {
+        assertThat(run(Assembly::new, ExitCode.OK, "--seeds", "1", "--seed", "24", "--commands", "8000"))
+                .startsWith("{\"seeds\":1,");
+    }
+
+    @Test
     void aFewSeedsKeepEveryPromise() {
         String seed = Long.toString(Seeds.get());
         assertThat(run(

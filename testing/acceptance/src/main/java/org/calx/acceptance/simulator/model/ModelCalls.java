@@ -14,12 +14,19 @@ import org.calx.model.RejectReason;
 public final class ModelCalls {
     private final ModelState state;
     private final ModelMargin margin;
+    private final ModelMassCancels massCancels;
     private final Map<Integer, ExchangeEvent.MarginCallChanged> standing = new TreeMap<>();
     private long durationNs;
 
-    ModelCalls(ModelState state, ModelMargin margin) {
+    /** The last call that cancelled orders. It is issued first, so its amount includes their margin. */
+    private Shortfall beforeCancels;
+
+    private record Shortfall(int accountId, long timeNs, long micros) {}
+
+    ModelCalls(ModelState state, ModelMargin margin, ModelMassCancels massCancels) {
         this.state = state;
         this.margin = margin;
+        this.massCancels = massCancels;
     }
 
     RejectReason set(Request.SetMarginCallTime request) {
@@ -32,9 +39,18 @@ public final class ModelCalls {
         if (durationNs == 0) {
             return RejectReason.NO_CALL_TIME;
         }
-        return request.accountId() == 0 || margin.missingMicros(request.accountId()) > 0
-                ? RejectReason.NONE
-                : RejectReason.MARGIN_COVERED;
+        int accountId = request.accountId();
+        if (accountId == 0) {
+            return RejectReason.NONE;
+        }
+        if (margin.missingMicros(accountId) <= 0) {
+            return RejectReason.MARGIN_COVERED;
+        }
+        if (state.callCancelsOpening && margin.standing().isInDefault(accountId)) {
+            beforeCancels = new Shortfall(accountId, state.nowNs, margin.missingMicros(accountId));
+            massCancels.cancelOpening(accountId);
+        }
+        return RejectReason.NONE;
     }
 
     /** Whether what is told of a call is true now, also if an image tells it again; it is remembered. */
@@ -43,7 +59,9 @@ public final class ModelCalls {
         if (told.equals(before)) {
             return true;
         }
-        long missing = margin.missingMicros(told.accountId());
+        long missing = new Shortfall(told.accountId(), state.nowNs, told.amountMicros()).equals(beforeCancels)
+                ? told.amountMicros()
+                : margin.missingMicros(told.accountId());
         boolean isTrue =
                 switch (told.status()) {
                     case ISSUED ->

@@ -134,6 +134,7 @@ final class ModelKeeping {
         }
         version = next;
         state.clientsMaySettle = version >= VERSION_OF_SAFE_RESENDS;
+        state.callCancelsOpening = version >= VERSION_OF_FOLLOW_THROUGH;
         state.resendWindowNs = version >= VERSION_OF_SAFE_RESENDS ? RESEND_WINDOW_NS : 0;
         state.gains.areTracked = version >= VERSION_OF_THIN_VENUE;
         state.isThinVenue = version >= VERSION_OF_THIN_VENUE;

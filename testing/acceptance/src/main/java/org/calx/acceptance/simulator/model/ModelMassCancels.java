@@ -7,7 +7,7 @@ import org.calx.model.OrderSelection;
 import org.calx.model.RejectReason;
 import org.calx.model.Side;
 
-/** Cancels many orders of an account at its request. */
+/** Cancels many orders of an account at once. */
 record ModelMassCancels(ModelState state, ModelMatching matching) {
     /** Cancels what fits, found by going through the selection word by word. */
     ModelAnswer cancel(int accountId, OrderSelection wanted) {
@@ -36,6 +36,27 @@ record ModelMassCancels(ModelState state, ModelMatching matching) {
         left.removeIf(order -> !wanted.label().isEmpty() && !wanted.label().equals(order.label));
         left.forEach(order -> matching.end(order, CancelReason.MASS_CANCEL));
         return ModelAnswer.done(0);
+    }
+
+    /** Keeps the reduce-only orders, and the oldest others that together could at most close a position. */
+    void cancelOpening(int accountId) {
+        List<ModelOrder> kept = new ArrayList<>();
+        for (ModelOrder order : new ArrayList<>(state.accounts.get(accountId).orders)) {
+            long heldLots = order.instrument.positionLots(accountId);
+            long closingLots = order.remainingLots
+                    + kept.stream()
+                            .filter(other -> other.instrument == order.instrument)
+                            .mapToLong(other -> other.remainingLots)
+                            .sum();
+            if (order.reduceOnly) {
+                continue;
+            }
+            if (closingLots <= (order.side == Side.SELL ? heldLots : -heldLots)) {
+                kept.add(order);
+            } else {
+                matching.end(order, CancelReason.LIQUIDATED);
+            }
+        }
     }
 
     /** The bit of its kind; no selection has that of a payoff. */

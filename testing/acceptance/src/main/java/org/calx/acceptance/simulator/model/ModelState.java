@@ -51,6 +51,9 @@ final class ModelState {
     /** Whether a client may pay its member more than the advances. */
     boolean clientsMaySettle;
 
+    /** Whether a margin call cancels a defaulter's opening orders. */
+    boolean callCancelsOpening;
+
     /** The ids that the exchange gave to the orders that the command at hand has made. */
     Deque<Long> newOrderIds = new ArrayDeque<>();
 

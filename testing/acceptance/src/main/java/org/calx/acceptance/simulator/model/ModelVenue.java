@@ -30,7 +30,7 @@ public final class ModelVenue {
     private final ModelStopAttempts attempts = new ModelStopAttempts(state, checks, trading, matching, liquidations);
     private final ModelMassCancels massCancels = new ModelMassCancels(state, matching);
     private final ModelPortfolioAuctions portfolios = new ModelPortfolioAuctions(state, margin, matching);
-    private final ModelCalls calls = new ModelCalls(state, margin);
+    private final ModelCalls calls = new ModelCalls(state, margin, massCancels);
     private final ModelInterest interest = new ModelInterest(state);
     private final ModelBlocks blocks = new ModelBlocks(state, checks, matching);
     private final ModelFees fees = new ModelFees(state);
