@@ -136,8 +136,9 @@ record GuestLaunch(Hypervisor hypervisor, LocalRun run, Layer layer, Image image
     private List<String> writeBundle(Containers.Start start) {
         List<String> arguments = new ArrayList<>(Gvisor.ON_DESCRIPTOR_3);
         arguments.addAll(start.arguments());
-        Containers.Start inside = new Containers.Start(Path.of("/image"), start.volumes(), start.env(), arguments);
+        Containers.Start inside = new Containers.Start(start.root(), start.volumes(), start.env(), arguments);
         ObjectNode spec = new RuncBundle(bundle(), "job", image, limits, inside).spec();
+        spec.putObject("root").put("path", "/image");
         liftRestrictions(spec);
         ArrayNode mounts = spec.withArrayProperty("mounts");
         mounts.removeIf(
