@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whoever reads a signed login, as in a proxy's log, cannot use it at another gateway. */
+/** A signed login that leaks, as in a proxy's log, cannot be replayed at another gateway. */
 class RepeatedLoginTest {
     private static final int OPERATOR = 21;
 
