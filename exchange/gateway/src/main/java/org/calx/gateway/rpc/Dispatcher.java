@@ -34,7 +34,7 @@ public final class Dispatcher {
     private static final System.Logger LOG = System.getLogger(Dispatcher.class.getName());
 
     private static final String SIGN_IN = CallRunner.SIGN_IN;
-    private static final Set<String> SIGN_INS = Set.of(
+    private static final Set<String> RECORDED_SIGN_INS = Set.of(
             SIGN_IN,
             "public/calx.sign_in_operator",
             "public/identity.sign_in",
@@ -204,7 +204,7 @@ public final class Dispatcher {
         long startNs = Environment.nanoTime();
         return handle(session, method, admission, envelope).whenComplete((answer, _) -> {
             runner.countAnswered(method, startNs);
-            if (reads != null && answer != null && answer.isError() && SIGN_INS.contains(method.name())) {
+            if (reads != null && answer != null && answer.isError() && RECORDED_SIGN_INS.contains(method.name())) {
                 reads.onFailedSignIn(session, method.name());
             }
         });

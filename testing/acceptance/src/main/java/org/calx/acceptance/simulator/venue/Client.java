@@ -37,8 +37,11 @@ public final class Client implements Rpc, DataLink {
             try {
                 return http.call(method, params);
             } catch (RpcException e) {
-                if (clientId == null || !"must_be_websocket_request".equals(e.error())) {
+                if (!"must_be_websocket_request".equals(e.error())) {
                     throw e;
+                }
+                if (clientId == null) {
+                    return SocketCall.call(venue.url(), Map.of(), method, params);
                 }
                 return SocketCall.call(
                         venue.url(),

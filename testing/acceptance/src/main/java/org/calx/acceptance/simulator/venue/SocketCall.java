@@ -25,11 +25,11 @@ final class SocketCall implements WebSocket.Listener {
     private SocketCall() {}
 
     /**
-     * Signs in with the parameters of {@code public/auth}, and calls a method.
+     * Signs in with the parameters of {@code public/auth}, if there are any, and calls a method.
      *
      * @throws RpcException if the venue rejects the call or does not answer
      */
-    static JsonNode call(String httpUrl, Object login, String method, JsonNode params) {
+    static JsonNode call(String httpUrl, Map<String, String> login, String method, JsonNode params) {
         SocketCall call = new SocketCall();
         WebSocket socket = await(Environment.transport(HttpTransport.class)
                 .orElseThrow()
@@ -38,7 +38,9 @@ final class SocketCall implements WebSocket.Listener {
                 .connectTimeout(Duration.ofSeconds(TIMEOUT_S))
                 .buildAsync(URI.create(httpUrl.replaceFirst("http", "ws") + "/ws/api/v2"), call));
         try {
-            call.send(socket, "public/auth", login);
+            if (!login.isEmpty()) {
+                call.send(socket, "public/auth", login);
+            }
             return call.send(socket, method, params);
         } finally {
             socket.abort();

@@ -17,6 +17,7 @@ public final class PeopleArea implements Area {
     private static final int OFFICE_HOUR = 12;
 
     private Keys keys;
+    private Tokens tokens;
     private Teams teams;
     private SignIns signIns;
     private Officers officers;
@@ -51,6 +52,7 @@ public final class PeopleArea implements Area {
                         "public/identity.poll_login",
                         "private/identity.approve_login",
                         "private/identity.deny_login"),
+                Action.of("keys.token", 0.3, turn -> tokens.use(turn), "private/logout"),
                 Action.of("keys.wrong-key", 1, turn -> authority.useWrongKey(turn)),
                 Action.of(
                         "people.sign-up",
@@ -161,6 +163,7 @@ public final class PeopleArea implements Area {
         People people = new People(world);
         authority = new AuthorityCheck(world);
         keys = new Keys(people, authority);
+        tokens = new Tokens(world, authority);
         teams = new Teams(world, people, keys, authority);
         signIns = new SignIns(world, people, authority);
         officers = new Officers(world);
@@ -195,7 +198,6 @@ public final class PeopleArea implements Area {
         list.accept(
                 "only the demo has it",
                 methods("private/calx.", "set_demo_clock set_demo_maker start_demo_scene call_demo_broker"));
-        list.accept("it ends a token, and customers send their key with each call", methods("private/", "logout"));
         list.accept(
                 "customers order over HTTP, and keep no connection",
                 methods("private/", "enable_cancel_on_disconnect disable_cancel_on_disconnect calx.resume_session"));
