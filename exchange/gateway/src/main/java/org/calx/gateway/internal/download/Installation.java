@@ -36,11 +36,7 @@ record Installation(Path root, boolean isCheckout, Path javaHome) {
             new Folder("legal/", "packaging/legal", ".*\\.txt", 1),
             new Folder("python/", "sdk/python", "pyproject\\.toml", 1),
             new Folder("python/examples/", "sdk/python/examples", ".*\\.(py|ipynb)", 2),
-            new Folder(
-                    "python/src/",
-                    "sdk/python/src",
-                    "calx\\w*/(.*\\.(py|j2)|py\\.typed|(api/shapes|commands)\\.json)",
-                    MAX_DEPTH));
+            new Folder("python/src/", "sdk/python/src", "calx\\w*/(.*\\.(py|j2|json)|py\\.typed)", MAX_DEPTH));
 
     /** What running a program needs of a JDK, and its licences. */
     private static final String RUNTIME = "bin/java|release|NOTICE|legal/.*"

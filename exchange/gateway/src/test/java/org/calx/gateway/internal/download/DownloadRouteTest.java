@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.calx.gateway.web.Compression;
 import org.calx.gateway.web.Exposure;
 import org.calx.testkit.process.Launcher;
@@ -102,6 +103,32 @@ class DownloadRouteTest {
                     .contains("Name: calx-exchange\n", "Requires-Dist: websockets>=", "; extra == \"pandas\"\n");
             assertThat(Files.readString(wheel.getPath(name + ".dist-info/entry_points.txt")))
                     .contains("\ncalx = ", "\ncalx-compute = ");
+        }
+    }
+
+    @Test
+    void theWheelHasEverySourceOfThePythonClient() throws Exception {
+        List<String> sources = sourcesOf("sdk/python/src");
+        for (String source : sources) {
+            copy("sdk/python/src/" + source, "python/src/" + source);
+        }
+
+        byte[] bytes = new Wheel(new Installation(root, false, root.resolve("runtime")).program()).bytes();
+
+        try (FileSystem wheel = FileSystems.newFileSystem(Files.write(folder.resolve("wheel.zip"), bytes))) {
+            assertThat(sources).contains("calx/__init__.py").allSatisfy(source -> assertThat(wheel.getPath(source))
+                    .exists());
+        }
+    }
+
+    /** Leaves out what Python and pip write into a checkout. */
+    private static List<String> sourcesOf(String folder) throws IOException {
+        Path top = Launcher.root().resolve(folder);
+        try (Stream<Path> files = Files.walk(top)) {
+            return files.filter(Files::isRegularFile)
+                    .map(file -> top.relativize(file).toString())
+                    .filter(name -> !name.contains("__pycache__") && !name.contains(".egg-info"))
+                    .toList();
         }
     }
 
