@@ -347,6 +347,8 @@ final class Agent implements AutoCloseable {
         }
         try {
             if (!nodes.care().isPending(lease.leaseId(), nowS) && deliveries.prove(lease, own, nowS)) {
+                // The lease works again, even if a job must wait for the venue.
+                deliveries.conclude(lease.leaseId(), null);
                 new Submissions(jobs, ranks, outputs, journal, details, this::save, nowS)
                         .submit(lease, plan.jobs(), own);
             }

@@ -87,6 +87,28 @@ class DeliveryTest extends AgentTestBase {
     }
 
     @Test
+    void aLeaseThatWorksAgainIsBilledWhileItsJobWaitsForTheVenue() throws IOException {
+        String sandbox = Machine.isRoot() ? "unshare" : "bwrap";
+        replace(sandbox, "echo 'no permission to create a namespace' >&2; exit 1");
+        rentAgain();
+        await(() -> lease().notes().getLast().text().contains("no permission to create a namespace"));
+        submit("true", Optional.of(buyer.upload(new byte[] {1})));
+        cycle();
+
+        venueAnswers = false;
+        Files.delete(folder.resolve("bin").resolve(sandbox));
+        await(() -> {
+            now = now.plusSeconds(1);
+            return engine.runs().stream().anyMatch(run -> Integer.valueOf(0).equals(run.exitCode()));
+        });
+        pass(HEARTBEAT_S + 100);
+        venueAnswers = true;
+        pass(HEARTBEAT_S);
+
+        assertThat(lease().usedS()).isGreaterThanOrEqualTo(100);
+    }
+
+    @Test
     void aClockThatIsAheadAndThenCorrectedLosesNoSecond() {
         // On a whole second both clocks are read exactly; otherwise the meter runs up to a second late.
         now = now.truncatedTo(ChronoUnit.SECONDS);
