@@ -21,7 +21,9 @@ final class Unshare {
               mount -n --rbind "$1" "$root$2"
               # Flags do not pass to the mounts below by themselves.
               sed -n "s|^[^ ]* [^ ]* [^ ]* [^ ]* \\($root$2\\(/[^ ]*\\)*\\) .*|\\1|p" /proc/self/mountinfo | while read -r point; do
-                mount -n -o "remount,bind,nosuid$3" "$(printf %%b "$point")"
+                point=$(printf %%b "$point")
+                # A mount that a later one covers is listed too, but out of reach.
+                error=$(mount -n -o "remount,bind,nosuid$3" "$point" 2>&1) || [ ! -e "$point" ] || { echo "$error" >&2; exit 1; }
               done
             }
             while [ "$1" != -- ]; do
