@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import org.calx.grid.api.Renting.LeaseView;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.money.LeaseFacts;
 import org.calx.grid.protocol.Health.NodeState;
@@ -201,6 +202,27 @@ class LostLeasesTest extends LossTestBase {
         assertThat(market.gain(ALICE)).isEqualTo(buyersGain);
         assertThat(market.billed(ALICE)).isZero();
         assertThat(items().toString()).contains("8.00 unit-hours");
+    }
+
+    @Test
+    void unbilledHoursAreListedUnderTheLeaseThatRanAndNotTheNextOne() throws IOException {
+        market.rent(ALICE, h100(8, 6, Tier.STANDARD));
+        LeaseView next = market.act(
+                ALICE,
+                "rent",
+                Map.of("request_id", "next", "model", "H100", "gpus", 8, "hours", 1, "start_s", startS + 6 * HOUR));
+        assertThat(next.notes().toString()).contains("continues the jobs and working folder of lease 1");
+        market.loseCommitsOf(() -> {
+            market.rent(BOB, h100(1, 1, Tier.STANDARD));
+            market.pass(HOUR);
+        });
+
+        report(cluster, "n3", 1);
+
+        assertThat(items())
+                .filteredOn(item -> item.get("kind").asString().equals("usage"))
+                .extracting(item -> item.get("deal").asString())
+                .containsExactly("lease 1");
     }
 
     @Test

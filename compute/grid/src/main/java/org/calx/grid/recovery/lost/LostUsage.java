@@ -83,21 +83,20 @@ public record LostUsage(
             list(cluster, interval.leaseId(), interval, interval.fromS(), interval.toS());
             return;
         }
-        Lease last = place.getLast();
-        if (last.priceMicros() == 0 || last.origin == Lease.Origin.DISK) {
-            return;
-        }
         TreeSet<Long> edgesS = edgesS(place, interval);
         for (long fromS : edgesS.subSet(interval.fromS(), Math.max(interval.fromS(), interval.toS()))) {
             long toS = edgesS.higher(fromS);
-            if (!isBilled(cluster, place, interval.node(), toS - 1)
+            Lease begun = place.stream().reduce(place.getFirst(), (last, next) -> next.startS < toS ? next : last);
+            if (begun.priceMicros() != 0
+                    && begun.origin != Lease.Origin.DISK
+                    && !isBilled(cluster, place, interval.node(), toS - 1)
                     && toS - LAG_S > place.getFirst().startS
                     && !isBilled(cluster, place, interval.node(), toS - LAG_S)) {
                 Losses.last(transactions.sql())
                         .filter(loss -> toS > timeS(loss.fromNs()) + LAG_S)
                         .ifPresent(loss -> list(
                                 cluster,
-                                last.id,
+                                begun.id,
                                 interval,
                                 Math.max(fromS, timeS(loss.fromNs())),
                                 Math.min(toS, timeS(loss.toNs()))));
