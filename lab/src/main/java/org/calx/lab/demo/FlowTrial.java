@@ -61,10 +61,7 @@ public record FlowTrial(List<Double> dailyProfits, Spoofed spoofer) {
     /** The settings with the model that {@code calx bench maker-flow} has trained, for the length of a demo's business dates. */
     static MakerSettings trained(MakerSettings settings, DemoConfig config) {
         FlowModel model = FlowModel.ofJson(Bundled.text(FlowTrial.class, "flow-model.json"));
-        MakerSettings armed = armed(settings, model.slowed((double) config.dayNs() / DAY_NS));
-        // Without informed traders most orders are noise, so a lower limit keeps quotes near the marks.
-        // A shift beyond it is dropped, and one order at the maker's own quote can cause five points.
-        return config.informed() ? armed : Parameters.change(armed, Map.of("flow.max-shift", "0.1"));
+        return armed(settings, model.slowed((double) config.dayNs() / DAY_NS));
     }
 
     /** The first date starts in the middle and does not count. */
