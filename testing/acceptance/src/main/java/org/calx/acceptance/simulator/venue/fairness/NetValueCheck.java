@@ -22,6 +22,7 @@ import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Quiet;
 import org.calx.acceptance.simulator.venue.story.Setup;
 import org.calx.acceptance.simulator.venue.story.World;
+import org.calx.grid.state.Lease;
 import tools.jackson.databind.JsonNode;
 
 /** An approval, a listing or a change of VAT changes no net value of an open deal, at once or through a later fixing. */
@@ -106,12 +107,19 @@ record NetValueCheck(World world, Machines machines) implements Check {
     }
 
     private void addContracts(Map<String, Long> values, Customer party) {
+        // A new tax can let a waiting bid meet an offer of a contract's hours.
+        long resales = machines.store()
+                .leases
+                .all()
+                .filter(lease -> lease.origin == Lease.Origin.RESALE)
+                .count();
         for (JsonNode contract :
                 rows(party.api().read("private/grid.get_contracts", "").get("contracts"), "state", "active")) {
-            String name = "contract %s with %d paid months"
+            String name = "contract %s with %d paid months after %d resales"
                     .formatted(
                             contract.get("contract_id"),
-                            contract.get("months").findValues("lease_id").size());
+                            contract.get("months").findValues("lease_id").size(),
+                            resales);
             values.put("the buyer's security under " + name, micros(contract, "buyer_security/required"));
             values.put("the provider's security under " + name, micros(contract, "provider_security/required"));
         }

@@ -306,11 +306,17 @@ record DeliveredHours(Scene scene) implements Check {
     /** What a lease got in a lost time, if an item has listed its usage. */
     private long listedUnitS(Deal deal, long fromS, long toS) {
         SimulatedVenue venue = scene.world.venue();
+        // One item lists the hours of a lease and of those that continue it.
+        Object[] names = scene.deals
+                .all()
+                .filter(other -> other.place() == deal.place())
+                .map(other -> "lease " + other.id())
+                .toArray();
         boolean isListed = Stream.of(
                         venue.calx("recover", venue.folder(), "--json"),
                         venue.calx("recover", venue.folder(), "--json", "--closed"))
                 .flatMap(result -> ApiJson.MAPPER.readTree(result.out()).valueStream())
-                .anyMatch(Rows.where("kind", "usage").and(Rows.where("deal", "lease " + deal.id())));
+                .anyMatch(Rows.where("kind", "usage").and(Rows.where("deal", names)));
         return scene.history
                 .faults(fromS, toS)
                 .filter(fault -> isListed && History.isLoss(fault))

@@ -153,6 +153,8 @@ final class Cards {
         Customer customer = turn.other().orElse(turn.customer());
         BigDecimal amount = turn.chance(0.1) ? BigDecimal.ZERO : turn.amount(10, 400);
         int days = 1 + turn.random().nextInt(MAX_GRANT_DAYS);
+        // A call without an answer ends the action, but may have taken effect.
+        grants.add(new GrantCheck.Grant(customer, amount, turn.world().now().plus(Duration.ofDays(days))));
         turn.world()
                 .staff()
                 .call(
@@ -162,7 +164,6 @@ final class Cards {
                         customer.accountId(),
                         amount,
                         days);
-        grants.add(new GrantCheck.Grant(customer, amount, turn.world().now().plus(Duration.ofDays(days))));
     }
 
     private void topUp(Turn turn) {

@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.venue.rent;
 
 import org.calx.grid.api.Hedging.ConversionState;
+import org.calx.grid.api.Instancing.InstanceState;
 import org.calx.grid.api.Renting.LeaseState;
 import org.calx.grid.api.Renting.Tier;
 import org.calx.grid.api.internal.Choosing.Admission;
@@ -8,6 +9,7 @@ import org.calx.grid.money.journal.GridEntryType;
 import org.calx.grid.state.Account;
 import org.calx.grid.state.Cluster;
 import org.calx.grid.state.FirmContract;
+import org.calx.grid.state.Job;
 import org.calx.grid.state.Lease;
 import org.calx.grid.state.Placement;
 
@@ -19,7 +21,7 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
 
     /** A lease that ends early costs its buyer the fee, or its provider damages if that does not deliver. */
     void expectFee() {
-        if (lease.endS >= before.endS || before.tier == Tier.SPOT || isResold()) {
+        if (lease.endS >= before.endS || before.tier == Tier.SPOT || isResold() || isDroppedByQueue()) {
             return;
         }
         if (lease.origin == Lease.Origin.HEDGE && (before.awaitsRent || before.state == LeaseState.PENDING)) {
@@ -93,6 +95,19 @@ record FeeRules(Commit commit, Sales sales, Lease before, Lease lease) {
                 .anyMatch(other -> TermRules.isJustPlaced(other)
                         && other.after().origin == Lease.Origin.RESALE
                         && other.after().sourceId == lease.id);
+    }
+
+    /** The queue gives up a booking for free while its work goes on, as when that starts sooner elsewhere. */
+    private boolean isDroppedByQueue() {
+        if (before.use.bookedFor == null) {
+            return false;
+        }
+        if (before.instanceId != 0) {
+            InstanceState state = commit.store.instances.get(before.instanceId).state;
+            return state == InstanceState.WAITING || state == InstanceState.STARTING;
+        }
+        Job job = commit.store.jobs.get(before.use.jobId);
+        return job != null && !job.state.isFinal();
     }
 
     /** The fee of such a release is in the log already. */
