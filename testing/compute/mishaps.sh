@@ -10,7 +10,7 @@ programs='weed initdb bwrap jq curl faketime'
 status_fails_with() { fails calx status venue >status.log && grep "$1" status.log; }
 deposit() { operate deposit --account "$saver" --amount "$1" >job.log; }
 saver_has() { CLIENT_ID=${saver_key%:*} CLIENT_SECRET=${saver_key#*:} has_balance "$1"; }
-objects() { curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 -u venue:test-only "$AWS_ENDPOINT_URL/calx?list-type=2&prefix=${1//\//%2F}" >objects.xml; }
+objects() { request_s3 "?list-type=2&prefix=${1//\//%2F}" >objects.xml; }
 has_no_objects() { objects "$1" && fails grep -q '<Key>' objects.xml; }
 rows_with() { pg_dump "$database" -n grid | { grep -c "$1" || true; }; }
 

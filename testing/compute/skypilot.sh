@@ -50,7 +50,8 @@ example() {
 }
 mkdir home
 example managed_job.yaml '100%.*2/2' 's/240/2/'
-example job_queue/job.yaml 'base .*/opt/conda' 's/accelerators: .*/cpus: 1/; s/1\.\.[0-9]+/1..2/'
+example job_queue/job.yaml '^[0-9]* 2$' 's/accelerators: .*/cpus: 1/; s/1\.\.[0-9]+/1..2/'
 example env_check.yaml 'TEST_VAR is set to test' 's/num_nodes: 2/num_nodes: 1/; s/grep 2/grep 1/'
 example multi_hostname.yaml 'My hostname: .' 's/num_nodes: 2/num_nodes: 1/'
 example managed_spot.yaml '100%.*2/2' 's/240/2/'
+grep -q 'base .*/opt/conda' run.log

@@ -79,9 +79,10 @@ say "preempted, and saved at step $saved"
 [ "$(as_rival buyer ssh "$firm" -i key -- whoami)" = calx ]
 as_rival buyer release "$firm" --yes >/dev/null
 await_line "$job" "rank $((nodes - 1)) of $nodes starts at step $saved"
+resumed=$(api "private/grid.get_job?job_id=$job" | jq .job.lease_id)
 
-buyer ssh "$lease" -i key -- 'cat /proc/[0-9]*/cmdline 2>/dev/null | grep -c train.py; ls checkpoints' | grep -x model.pt
-touch stop && buyer cp -i key stop "$lease:stop"
+buyer ssh "$resumed" -i key -- 'cat /proc/[0-9]*/cmdline 2>/dev/null | grep -c train.py; ls checkpoints' | grep -x model.pt
+touch stop && buyer cp -i key stop "$resumed:stop"
 buyer logs "$job" --follow | tail -n 1
 buyer outputs "$job" results
 $cache/torch/bin/python -c 'import sys; sys.path.append("src"); import train; train.verify("results/checkpoints/model.pt")'
@@ -114,9 +115,9 @@ usage=$(awk -F, '$12 == "Usage"' bill.csv | total)
 await as_seller holds "$summary" ".balance - 1000 - $billed + 0.025 * $usage | . > -1e-7 and . < $(wc -l <bill.csv) * 1e-6"
 if [ "$engine" = slurm ]; then
   # The grace time after a preemption is free.
-  accounted=$(SLURM_TIME_FORMAT=%s sacct -aXnP -S now-1hours --name "calx-$lease-$job-1,calx-$lease-$job-2" -o Start,End |
+  accounted=$(SLURM_TIME_FORMAT=%s sacct -aXnP -S now-1hours --name "calx-$lease-$job-1,calx-$resumed-$job-2" -o Start,End |
     awk -F'|' -v cut="$preempted" '{ sum += 16 * (($1 < cut && $2 > cut ? cut : $2) - $1) } END { print sum }')
-  holds "private/grid.get_lease?lease_id=$lease" ".used_s == $accounted" >/dev/null
+  holds private/grid.get_leases "[.leases[] | select(.lease_id == $lease or .lease_id == $resumed).used_s] | add == $accounted" >/dev/null
   say "sacct and the bill have $accounted GPU-seconds"
 fi
 say "the bills and the ledgers have $billed"
