@@ -27,7 +27,7 @@ start_s3() {
   await curl -f "$AWS_ENDPOINT_URL/healthz"
   echo 's3.bucket.create -name calx' | weed shell -master "127.0.0.1:$((port + 4)).$((port + 5))" >>s3.log 2>&1
   # The first object waits for the server's volumes, which can take longer than Calx waits.
-  await request_s3 /first-object -X PUT -d x
+  await request_s3 /first-object -X PUT -H 'x-amz-content-sha256: UNSIGNED-PAYLOAD' -d x
   request_s3 /first-object -X DELETE
 }
 request_s3() { curl -fsS --aws-sigv4 aws:amz:us-east-1:s3 -u venue:test-only "$AWS_ENDPOINT_URL/calx$1" "${@:2}"; }
