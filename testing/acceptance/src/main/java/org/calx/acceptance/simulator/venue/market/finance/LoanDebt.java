@@ -43,8 +43,12 @@ record LoanDebt(Commit commit, Doc loan) {
         return principalMicros() + sum("interest_due") + sum("accrued");
     }
 
+    /** Includes the daily interest that is due but not charged yet. */
     long payoffMicros(long timeS) {
+        long days = unchargedDays(timeS);
         return owedMicros()
+                + dailyInterestMicros(loan.at("term"), "principal_due", days)
+                + dailyInterestMicros(loan.at("line"), "outstanding", days)
                 + running().stream()
                         .mapToLong(draw -> runningInterest(draw, draw.get("balance_micros"), timeS))
                         .sum();
@@ -121,7 +125,7 @@ record LoanDebt(Commit commit, Doc loan) {
 
     /** Charges daily interest and instalments up to a time. */
     void bill(long timeS) {
-        long days = Math.max(0, timeS - loan.get("accrued_to_s")) / DAY_S;
+        long days = unchargedDays(timeS);
         loan.add("accrued_to_s", days * DAY_S);
         chargeDays(loan.at("term"), "principal_due", days);
         chargeDays(loan.at("line"), "outstanding", days);
@@ -141,9 +145,16 @@ record LoanDebt(Commit commit, Doc loan) {
         }
     }
 
+    private long unchargedDays(long timeS) {
+        return Math.max(0, timeS - loan.get("accrued_to_s")) / DAY_S;
+    }
+
+    private long dailyInterestMicros(Doc claim, String base, long days) {
+        return share(times(claim.get(base), loan.micros("terms/rate")), days, YEAR_DAYS);
+    }
+
     private void chargeDays(Doc claim, String base, long days) {
-        long micros = share(times(claim.get(base), loan.micros("terms/rate")), days, YEAR_DAYS);
-        claim.add("accrued", charge(LOAN_INTEREST, "daily_interest", micros));
+        claim.add("accrued", charge(LOAN_INTEREST, "daily_interest", dailyInterestMicros(claim, base, days)));
     }
 
     private void billInstalment(Doc draw) {
