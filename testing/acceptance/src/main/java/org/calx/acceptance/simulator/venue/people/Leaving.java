@@ -3,12 +3,14 @@ package org.calx.acceptance.simulator.venue.people;
 import static org.calx.acceptance.simulator.venue.story.Rows.where;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 import org.calx.acceptance.simulator.venue.story.Call;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.Customer;
+import org.calx.acceptance.simulator.venue.story.Incident;
 import org.calx.acceptance.simulator.venue.story.Promise;
 import org.calx.acceptance.simulator.venue.story.Turn;
 import org.calx.acceptance.simulator.venue.story.World;
@@ -118,13 +120,12 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
                 customer.api().read("private/home.get_money", "").get("balances")) {
             if (balance.get("withdrawable").decimalValue().signum() > 0) {
                 clearCases();
-                Call withdrawal = customer.api()
-                        .attempt(
-                                "private/withdraw",
-                                "'currency': %s, 'amount': %s, 'address': '%s'",
-                                balance.get("currency"),
-                                balance.get("withdrawable"),
-                                customer.bankAccount());
+                Call withdrawal = withdraw(customer, balance);
+                if (hasLostBankAccount(withdrawal)) {
+                    customer.registerBankAccount();
+                    world.venue().runFor(Duration.ofSeconds(2));
+                    withdrawal = withdraw(customer, balance);
+                }
                 if (withdrawal.isOk()
                         && !where("currency", world.setup().currency()).test(balance)) {
                     foreign.add(withdrawal.result().get("id"));
@@ -135,6 +136,24 @@ record Leaving(World world, People people, Officers officers, AuthorityCheck aut
         world.bank().payWithdrawals();
         // The simulated bank has only the main currency.
         foreign.forEach(id -> world.operate("withdrawals", "--paid", id));
+    }
+
+    private static Call withdraw(Customer customer, JsonNode balance) {
+        return customer.api()
+                .attempt(
+                        "private/withdraw",
+                        "'currency': %s, 'amount': %s, 'address': '%s'",
+                        balance.get("currency"),
+                        balance.get("withdrawable"),
+                        customer.bankAccount());
+    }
+
+    /** A store that is turned back loses the bank accounts that were registered since. */
+    private boolean hasLostBankAccount(Call withdrawal) {
+        return !withdrawal.isOk()
+                && "bank_account_not_registered".equals(withdrawal.error().error())
+                && world.incidents().since(Instant.EPOCH, Incident.Kind.STORE_TURNED_BACK).stream()
+                        .anyMatch(loss -> "service-identity".equals(loss.target()));
     }
 
     /** Taking all out may open a case, which holds that payment and the next currency's. */

@@ -42,7 +42,8 @@ public final class Customer {
         api = world.caller(this, key);
     }
 
-    void registerBankAccount() {
+    /** Has the staff register the customer's bank account, which can be used at once. */
+    public void registerBankAccount() {
         if (world.setup().isSmall()) {
             return;
         }
