@@ -329,9 +329,9 @@ public final class Leases implements Hours {
         releaseListener = listener;
     }
 
-    /** What {@link #release} costs now. */
+    /** What {@link #release} costs now, with the VAT that its buyer pays. */
     public long releaseFeeMicros(Lease lease) {
-        return lease.withHeldTaxMicros(fees.feeMicros(lease));
+        return DealRates.of(grid).chargeMicros(lease, fees.feeMicros(lease));
     }
 
     /** Keeps the nodes of a match off the market. */

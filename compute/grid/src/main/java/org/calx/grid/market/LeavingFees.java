@@ -51,14 +51,9 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
             long priceMicros = Objects.requireNonNullElseGet(
                     resold.placements.getFirst().costMicros,
                     () -> resold.pricesMicros.floorEntry(want.fromS()).getValue());
-            costMicros = new ContractRules(
-                                    grid.clock,
-                                    grid.runtime,
-                                    grid.policy,
-                                    grid.accounts,
-                                    grid.leases,
-                                    grid.forwardDeals)
-                            .isTakeOrPay(resold)
+            ContractRules rules = new ContractRules(
+                    grid.clock, grid.runtime, grid.policy, grid.accounts, grid.leases, grid.forwardDeals);
+            costMicros = rules.isTakeOrPay(resold)
                     ? 0
                     : Math.min(rentMicros, Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS()));
         }

@@ -271,13 +271,13 @@ public final class Settlement {
             // Rounding must not take more than the pocket has.
             proceeds.payFee(sale, flow(Purpose.FEE, route, from), from, Math.clamp(totalMicros, 0, from.micros()));
         });
-        // Held cash pays no more than the fee that the lease has shown.
-        long shownMicros = lease.withHeldTaxMicros(totalsMicros.entrySet().stream()
+        // Held cash pays no more than what is held for the fee.
+        long heldFeeMicros = lease.withHeldTaxMicros(totalsMicros.entrySet().stream()
                 .filter(total -> total.getKey().payer() == Shares.BUYER)
                 .mapToLong(Map.Entry::getValue)
                 .sum());
         long otherRentMicros = lease.valueMicros(lease.settledS, fromS) + lease.valueMicros(toS, lease.endS);
-        proceeds.payAddedTax(Math.max(otherRentMicros, heldMicros - shownMicros));
+        proceeds.payAddedTax(Math.max(otherRentMicros, heldMicros - heldFeeMicros));
         posting.post();
     }
 

@@ -77,6 +77,8 @@ class TaxTest extends TaxTestBase {
                 .forEach(buyer -> leases.put(
                         buyer, market.rent(buyer, h100(8, 10, Tier.STANDARD)).leaseId()));
         market.pass(4 * HOUR);
+        assertThat(market.lease(ALICE, leases.get(ALICE)).releaseFee()).isEqualByComparingTo("24");
+        assertThat(market.lease(BOB, leases.get(BOB)).releaseFee()).isEqualByComparingTo("19.20");
         leases.forEach((buyer, id) -> market.act(buyer, "release", Map.of("lease_id", id)));
         market.settle();
         market.settle();

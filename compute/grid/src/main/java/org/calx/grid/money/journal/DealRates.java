@@ -47,6 +47,15 @@ public record DealRates(Transactions transactions, TaxRules rules, long nowS) {
         return lease.atOwnRateMicros(listedMicros, listed(providerId));
     }
 
+    /** Returns what a lease's buyer is charged now for an amount at the lease's prices. */
+    public long chargeMicros(Lease lease, long micros) {
+        if (lease.taxBps == null || micros == 0) {
+            return micros;
+        }
+        TaxRate charged = rent(lease.seller, lease.accountId, nowS).included();
+        return new TaxRate(lease.taxBps).convertMicros(micros, charged);
+    }
+
     /** Returns a lease's net price as evidence of the market. A lease without a stored rate has the venue's rate at its start. */
     public long evidenceMicros(Lease lease, long priceMicros) {
         TaxRate rate = lease.taxBps == null ? rules.flat(lease.startS).included() : TaxRate.ofDeal(lease.taxBps);
