@@ -148,8 +148,8 @@ async function rent(user, hours, [total, fee], tax) {
   await user.button('Release').waitFor();
 }
 
-async function leaveEarly(stage, { user }) {
-  await user.see('Leaving now costs a release fee of 30.31 EUR');
+async function leaveEarly(stage, { user, money }) {
+  await user.see(`Leaving now costs a release fee of ${money.fee} EUR`);
   await user.ask('Release');
 }
 
