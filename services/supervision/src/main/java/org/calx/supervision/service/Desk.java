@@ -87,7 +87,7 @@ record Desk(
         long endNs = Environment.nanoTime() + MAX_REPLAY.toNanos();
         while (transact(slice)) {
             if (Environment.nanoTime() - endNs > 0) {
-                throw TOO_LONG.because("run " + command);
+                throw TOO_LONG.because("the replay takes too long here; run " + command);
             }
         }
     }
