@@ -293,14 +293,14 @@ class Story:
 
         def maker_micros() -> int:
             view = self.maker_view()
-            return DEPOSIT * MICROS + sum(day["totalMicros"] for day in [*view["days"], view["desk"]["today"]] if day)
+            return sum(day["totalMicros"] for day in [*view["days"], view["desk"]["today"]] if day)
 
         funds = self.desk.engine.get_account
         until(
             f"vn.py has {closing[DESK] / MICROS} CNY",
             lambda: round(funds("CALX.CNY").balance * MICROS) == closing[DESK],
         )
-        until(f"the maker has {closing[MAKER] / MICROS} CNY", lambda: maker_micros() == closing[MAKER])
+        until(f"the maker shows {gains[MAKER]} CNY before fees", lambda: maker_micros() == gains[MAKER] * MICROS)
 
 
 def held_in(statement: list[dict[str, str]]) -> list[tuple[str, int]]:

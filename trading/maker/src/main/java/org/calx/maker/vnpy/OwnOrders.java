@@ -195,6 +195,13 @@ final class OwnOrders {
         }
     }
 
+    /** Books a position's change during an outage as a fill of the open order on that side, at its limit. */
+    void onMissedFill(Listed listed, long signedLots) {
+        if (bySlot.get(new Slot(listed.id(), signedLots > 0 ? Side.BUY : Side.SELL)) instanceof Order order) {
+            listed.fill(Long.signum(signedLots) * Math.min(Math.abs(signedLots), order.openLots), order.priceMicros);
+        }
+    }
+
     void onReport(Message.Report report) {
         Order order = byRef.get(report.ref());
         if (order == null || report.state() == Message.State.PENDING) {

@@ -107,9 +107,11 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
                 }
             }
             case Message.Position(String symbol, long lots)
-            when listings.of(symbol) != null -> {
-                listings.of(symbol).setPosition(lots);
-                unconfirmed.remove(listings.of(symbol));
+            when listings.of(symbol) instanceof Listed listed -> {
+                if (unconfirmed.remove(listed)) {
+                    orders.onMissedFill(listed, lots - listed.holding().lots());
+                }
+                listed.setPosition(lots);
             }
             case Message.Cancels budget
             when listings.of(budget.symbol()) != null -> setBudget(listings.of(budget.symbol()), budget);
@@ -182,16 +184,15 @@ final class VnpyVenue implements Port, SidecarAdapter.Listener {
     private Picture picture(long ageNs, boolean quotesFutures) {
         updateMarks();
         long nowMs = tickMs == 0 ? 0 : venueMs();
+        long profitMicros =
+                listings.all().stream().mapToLong(Listed::profitMicros).sum();
         return new Picture(
                 TimeUnit.MILLISECONDS.toNanos(nowMs),
                 ageNs,
                 (int) TimeUnit.MILLISECONDS.toDays(nowMs),
                 equityMicros,
                 0,
-                equityMicros
-                        - listings.all().stream()
-                                .mapToLong(Listed::profitMicros)
-                                .sum(),
+                equityMicros - profitMicros,
                 quotesFutures ? months.futuresAt(nowMs, listings.all()) : months.at(nowMs, listings.all()),
                 orders.replies.vitals(
                         funds.balanceMicros(), Math.max(0, funds.balanceMicros() - funds.availableMicros()), 0));

@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.function.Supplier;
 import org.calx.connect.internal.vnpy.Sidecar;
 import org.calx.maker.Decision;
+import org.calx.maker.Picture;
 import org.calx.maker.Picture.Month;
 import org.calx.maker.Picture.Option;
 import org.calx.maker.VenueRefusal;
@@ -25,6 +26,8 @@ import org.calx.maker.port.Tap;
 import org.calx.model.Side;
 import org.calx.report.Seeds;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Contracts as Dalian lists them: no marks, and options with half the future's tick that expire a month before it. */
 class VnpyRulesTest implements Tap, Link {
@@ -226,6 +229,24 @@ class VnpyRulesTest implements Tap, Link {
         hear("{'type':'end','text':'the venue has been silent'}");
         hear(funds);
         assertThat(port.take(0).equityMicros()).isEqualTo(1_000_000);
+    }
+
+    /** A bid of 95 for 5 lots of 10 units fills, and the mark falls to 80. Lots beyond the bid's are a transfer. */
+    @ParameterizedTest
+    @CsvSource({"2, -300", "5, -750", "9, -750", "-3, 0"})
+    void aQuoteThatFillsInAnOutageCountsAtItsPrice(long lots, long profit) {
+        start();
+        port.quote(CALL, Side.BUY, 190, 5);
+        report(1, "working");
+        port.take(0);
+        hear("{'type':'end','text':'the venue has been silent'}");
+        tick("m2705", 2_999, 3_001);
+        tick("m2705-C-3000", 78, 82);
+        port.take(0);
+        hear("{'type':'position','symbol':'m2705-C-3000','lots':%d}", lots);
+
+        Picture picture = port.take(0);
+        assertThat(picture.equityMicros() - picture.depositedMicros()).isEqualTo(profit * 1_000_000);
     }
 
     @Test
