@@ -135,6 +135,8 @@ final class PageStage implements AutoCloseable {
             services.grid.silence-timeout = 30d
             services.identity {
               %1$s
+              # Every story signs up from the same address.
+              sign-up.max-per-client = 50
               page-url = "http://127.0.0.1:%2$d/"
               pay-in.USD { holder = "Example Clearing Ltd", account = "123456789" }
               oidc { issuer = "http://127.0.0.1:%3$d", client-id = calx, timeout = 60s, redirect-uri = "http://127.0.0.1:%2$d/" }
