@@ -10,7 +10,6 @@ import org.calx.app.config.ConfigFile;
 import org.calx.model.ClearingOrder;
 import org.calx.model.OperatorCommand;
 import org.calx.model.Privilege;
-import org.calx.model.ProposalTerms;
 import org.calx.model.SenderRole;
 import org.calx.operations.manual.OperatorClient;
 import org.calx.venue.Deployment;
@@ -21,6 +20,7 @@ import org.calx.venue.VenueFolder;
 import org.calx.venue.VenueProcess;
 import org.calx.venue.VenueUpdate;
 import org.calx.view.SenderView;
+import org.calx.view.Senders;
 import org.calx.view.VenueMirror;
 import org.jspecify.annotations.NullMarked;
 
@@ -170,20 +170,17 @@ public final class SettingsPlan {
     /** Whether the command would become or stay a proposal. */
     private boolean waits(OperatorCommand command) {
         VenueMirror venue = operator.venue();
-        List<SenderView> operators = venue.senders().all().stream()
+        Senders senders = venue.senders();
+        List<SenderView> operators = senders.all().stream()
                 .filter(sender -> sender.role() == SenderRole.OPERATOR && sender.hasKey())
                 .toList();
         Privilege privilege = command.privilege();
-        boolean isLocked = venue.senders().governance().isPresent() && privilege.isTimeLocked();
+        boolean isLocked = senders.governance().isPresent() && privilege.isTimeLocked();
         return (isLocked || privilege.people() > 1 && operators.size() > 1)
-                && venue.senders().proposals().stream()
-                        .filter(proposal -> venue.senders()
-                                .order(proposal.proposalId())
-                                .map(ProposalTerms::command)
-                                .filter(command::equals)
-                                .isPresent())
-                        .noneMatch(proposal -> venue.senders()
-                                .ballot(proposal.proposalId())
+                && senders.proposals().stream()
+                        .filter(proposal -> senders.order(proposal.proposalId()).stream()
+                                .anyMatch(terms -> command.equals(terms.command())))
+                        .noneMatch(proposal -> senders.ballot(proposal.proposalId())
                                 .map(ballot ->
                                         ballot.lockedUntilNs() != 0 && ballot.lockedUntilNs() <= venue.logNowNs())
                                 .orElse(proposal.senderId() != operator.client().senderId()));

@@ -57,9 +57,8 @@ record LeavingFees(Grid grid, Settlement settlement, ContractDamages damages, Co
                     ? 0
                     : Math.min(rentMicros, Amounts.valueMicros(priceMicros, want.units(), want.toS() - want.fromS()));
         }
-        return Optional.of(
-                        Amounts.decimal(rentMicros - costMicros + costMicros * grid.settings.releaseFeePercent() / 100))
-                .filter(_ -> want.tier() != Tier.SPOT);
+        long feeMicros = rentMicros - costMicros + costMicros * grid.settings.releaseFeePercent() / 100;
+        return Optional.of(Amounts.decimal(feeMicros)).filter(_ -> want.tier() != Tier.SPOT);
     }
 
     /** What leaving costs the buyer now; 0 while its provider does not deliver. */

@@ -149,16 +149,13 @@ final class OrderNotices {
                             Concern concern = Concern.valueOf(row.getString(1));
                             Optional<Long> orderId = Optional.of(row.getLong(2));
                             long sinceS = venueTimeS(venue, row.getLong(4));
+                            long leftS = sinceS - venueTimeS(venue, nowMs);
                             return venue.listings()
                                     .byId(row.getInt(3))
                                     .filter(held -> account.position(held).lots() != 0)
-                                    .map(held -> new Attention(
-                                            concern,
-                                            orderId,
-                                            held.product.spec.currency().name(),
-                                            Optional.empty(),
-                                            sinceS,
-                                            sinceS - venueTimeS(venue, nowMs)));
+                                    .map(held -> held.product.spec.currency().name())
+                                    .map(currency ->
+                                            new Attention(concern, orderId, currency, Optional.empty(), sinceS, leftS));
                         },
                         account.accountId)
                 .stream()
