@@ -181,8 +181,7 @@ public final class SettingsPlan {
                         .filter(proposal -> senders.order(proposal.proposalId()).stream()
                                 .anyMatch(terms -> command.equals(terms.command())))
                         .noneMatch(proposal -> senders.ballot(proposal.proposalId())
-                                .map(ballot ->
-                                        ballot.lockedUntilNs() != 0 && ballot.lockedUntilNs() <= venue.logNowNs())
+                                .map(each -> each.lockedUntilNs() != 0 && each.lockedUntilNs() <= venue.logNowNs())
                                 .orElse(proposal.senderId() != operator.client().senderId()));
     }
 }
