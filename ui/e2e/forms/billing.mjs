@@ -64,12 +64,12 @@ const CUSTOMERS = [
 
 /**
  * The German provider earns 97.5 % of the rent and all fees: 167.08 with 26.68 of VAT, and 157.32 with 27.30.
- * It gets all that the buyers pay, and the venue owes it the rest.
+ * It gets the buyers' 293.74368 less 2.5 % of their rent of 213.3396, and the venue owes it the rest.
  */
 const BALANCES = {
   'Assets:Bank': 2191.67,
   'Assets:CardReceipts': 96.83,
-  'Liabilities:Customers:Cash': -293.74368,
+  'Liabilities:Customers:Cash': -288.41019,
   'Liabilities:Customers:CardCredit': 0,
   'Liabilities:Customers:Held': 0,
   'Liabilities:Customers:Withdrawals': 0,
