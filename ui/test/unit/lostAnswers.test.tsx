@@ -136,6 +136,15 @@ it.each([
   expect(sent(WITHDRAW)).toHaveLength(1);
 });
 
+it('sets an allowance again, so that the deal behind it is sent', async () => {
+  const [method, params] = ['private/calx.set_allowance', { agent_id: 14, currency: 'USD', amount: 100 }];
+  const outcome = outcomeOf(method, params);
+  replies[method] = { result: 'ok' };
+  await outage(1_000);
+  expect(await outcome).toBe('ok');
+  expect(sent(method)).toEqual([params, params]);
+});
+
 it('a rejected repeat leaves the result unknown', async () => {
   const outcome = outcomeOf(WITHDRAW, { request_id: 'a' });
   replies[WITHDRAW] = { error: { code: 13_021, message: 'forbidden' } };

@@ -27,8 +27,8 @@ const ORDER_NOT_FOUND = 10_004;
 const HISTORY_UNAVAILABLE = 29_001;
 /** The exchange still recognises the copy of an order that is this old. */
 const MAX_COPY_AGE_MS = 600_000;
-/** Its signed bytes hold a sequence number, which the exchange executes once. */
-const SIGNED_COMMAND = 'public/calx.operate';
+/** Signed bytes hold a sequence number, which is executed once. An allowance is a total, and a deal waits for it. */
+const REPEATABLE_WITHOUT_ID = ['public/calx.operate', 'private/calx.set_allowance'];
 
 export const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -40,7 +40,7 @@ export async function resolveCommand(
   sentMs: number,
 ): Promise<Resolution> {
   if (methodKind(method) === 'order') return findOrder(sender, method, params, sentMs);
-  if (params.request_id === undefined && method !== SIGNED_COMMAND) return UNKNOWN;
+  if (params.request_id === undefined && !REPEATABLE_WITHOUT_ID.includes(method)) return UNKNOWN;
   return poll(sender, async () =>
     Date.now() - sentMs > MAX_RESEND_AGE_MS
       ? UNKNOWN
