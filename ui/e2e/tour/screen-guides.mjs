@@ -74,6 +74,7 @@ async function supervision(user) {
   await spoofing.click();
   await user.ask(say('Approve: Warn', '批准: 警告'));
   await user.see(say('Warn', '警告'), spoofing);
+  await switchTo(user, 'trader');
 }
 
 /** A smaller quote size reaches the quotes. */
@@ -194,4 +195,5 @@ async function theme({ page }) {
   await page.locator('html[data-theme=dark] [data-testid=account]').waitFor();
 }
 
-export const GUIDES = { theme, hedge, borrow, invest, machine, maker, broker, supervision, index, clearing };
+// Supervision is early, because it replays the paused business date, and the page gives that four seconds.
+export const GUIDES = { theme, supervision, hedge, borrow, invest, machine, maker, broker, index, clearing };
