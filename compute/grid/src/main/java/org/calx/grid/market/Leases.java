@@ -63,7 +63,6 @@ public final class Leases implements Hours {
     public Leases(Grid grid, Matcher matcher, Pricing pricing, Escrow escrow, Settlement settlement, Bills bills) {
         this.grid = grid;
         this.matcher = matcher;
-
         journal = escrow.journal();
         this.settlement = settlement;
         this.bills = bills;

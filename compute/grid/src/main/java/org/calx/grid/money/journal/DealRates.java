@@ -47,10 +47,11 @@ public record DealRates(Transactions transactions, TaxRules rules, long nowS) {
         return lease.atOwnRateMicros(listedMicros, listed(providerId));
     }
 
-    /** Returns what a lease's buyer is charged now for an amount at the lease's prices. */
+    /** Returns what a buyer is charged now for an amount at its lease's prices; the maximum if it may pay a part to itself. */
     public long chargeMicros(Lease lease, long micros) {
-        if (lease.taxBps == null || micros == 0) {
-            return micros;
+        boolean mayPayItself = lease.origin == Lease.Origin.RESALE || lease.seller == lease.accountId;
+        if (lease.taxBps == null || micros == 0 || mayPayItself) {
+            return lease.withHeldTaxMicros(micros);
         }
         TaxRate charged = rent(lease.seller, lease.accountId, nowS).included();
         return new TaxRate(lease.taxBps).convertMicros(micros, charged);
