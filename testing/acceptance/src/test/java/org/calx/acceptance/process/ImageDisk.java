@@ -88,9 +88,14 @@ final class ImageDisk implements AutoCloseable {
         return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), type);
     }
 
-    /** Mounts it again, as after a boot. No process may have a file open on it. */
+    /**
+     * Mounts what has reached the image, as after a boot. No process may have a file open on it.
+     *
+     * <p>A mount namespace that began meanwhile keeps the stopped file system alive, with its unsynced data. Mounting the same file
+     * would join that one, so a copy takes the image's place.
+     */
     void reboot() {
-        run("umount \"$2\" && " + MOUNT);
+        run("umount \"$2\" && cp --sparse=always \"$1\" \"$1.next\" && mv \"$1.next\" \"$1\" && " + MOUNT);
     }
 
     private Running shell(String script) {
