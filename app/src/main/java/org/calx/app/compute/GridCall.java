@@ -1,6 +1,9 @@
 package org.calx.app.compute;
 
 import java.time.DateTimeException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -214,6 +217,19 @@ public abstract class GridCall implements Callable<Integer> {
         @Override
         boolean isShared() {
             return share;
+        }
+
+        /** Adds the secrets' names to a list of variables, and returns this process's environment with the secrets' values. */
+        static Map<String, String> addSecrets(List<String> secrets, List<String> env) {
+            Map<String, String> environment = new HashMap<>(System.getenv());
+            for (String secret : secrets) {
+                String[] parts = secret.split("=", 2);
+                env.add(parts[0]);
+                if (parts.length == 2) {
+                    environment.put(parts[0], parts[1]);
+                }
+            }
+            return environment;
         }
     }
 

@@ -5,7 +5,6 @@ import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,14 +87,7 @@ final class RunningCommands {
 
         @Override
         void run() {
-            Map<String, String> environment = new HashMap<>(System.getenv());
-            for (String secret : secrets) {
-                String[] parts = secret.split("=", 2);
-                env.add(parts[0]);
-                if (parts.length == 2) {
-                    environment.put(parts[0], parts[1]);
-                }
-            }
+            Map<String, String> environment = addSecrets(secrets, env);
             exitCode = jobs().withBudget(Optional.ofNullable(budget))
                     .withRerun(Optional.ofNullable(rerunFailed))
                     .withBatch(array, mayWait, Optional.ofNullable(maxPrice))

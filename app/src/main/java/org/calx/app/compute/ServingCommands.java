@@ -4,9 +4,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.calx.app.ExitCode;
 import org.calx.app.UserError;
@@ -127,14 +125,7 @@ final class ServingCommands {
 
         @Override
         void run() {
-            Map<String, String> environment = new HashMap<>(System.getenv());
-            for (String secret : secrets) {
-                String[] parts = secret.split("=", 2);
-                env.add(parts[0]);
-                if (parts.length == 2) {
-                    environment.put(parts[0], parts[1]);
-                }
-            }
+            var environment = addSecrets(secrets, env);
             services()
                     .serve(
                             file,
