@@ -1,6 +1,7 @@
 package org.calx.grid.instance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.calx.grid.Market.ALICE;
 import static org.calx.grid.Market.HOUR;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.calx.grid.GridProvider;
 import org.calx.grid.InstanceHost;
 import org.calx.grid.InstanceTestBase;
 import org.calx.grid.Market;
@@ -28,9 +30,12 @@ import org.calx.grid.api.Transferring.TransferLease;
 import org.calx.grid.api.internal.Batching;
 import org.calx.grid.api.internal.Disks;
 import org.calx.grid.protocol.Pieces;
+import org.calx.grid.protocol.Storing;
 import org.calx.grid.protocol.Syncing;
 import org.calx.grid.protocol.internal.Saving;
 import org.calx.grid.protocol.internal.Stamping;
+import org.calx.model.GapKind;
+import org.calx.service.history.Losses;
 import org.calx.service.method.Caller;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -135,6 +140,34 @@ class SavedDisksTest extends InstanceTestBase {
         assertThat(transfers(host).restores())
                 .extracting(Saving.DiskRestore::archive)
                 .containsExactly(archive);
+    }
+
+    @Test
+    void aDiskThatWasMadeAndReleasedInLostTimeDoesNotComeBackEmpty() throws IOException {
+        call(ALICE, "start_instance", "name", "box", "request_id", "1", "image", "example/torch", "model", "H100");
+        market.loseCommitsOf(() -> {
+            host.tick();
+            stop();
+            host.jump(1);
+            call(ALICE, "save_disk", "name", "box", "release", true);
+            assertThatCode(() -> save("weights")).doesNotThrowAnyException();
+            host.tick();
+            assertThat(host.disks).isEmpty();
+        });
+        market.grid.store.transact(sql -> {
+            Losses.note(new GridProvider(), sql, GapKind.RESTORE);
+            return null;
+        });
+        market.restart();
+        market.work();
+
+        Storing.DiskPlan plan = market.as(Caller.ANONYMOUS)
+                .call(
+                        "public/grid.agent_sync_disks",
+                        new Storing.SyncDisks(host.secret, List.of()),
+                        Storing.DiskPlan.class);
+
+        assertThat(plan.kept()).singleElement().matches(Storing.KeptDisk::mustExist);
     }
 
     @Test

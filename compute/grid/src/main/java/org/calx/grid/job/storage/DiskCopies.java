@@ -197,8 +197,9 @@ public record DiskCopies(
         tidy(instance);
     }
 
-    /** Takes a copy that may lack something, as after lost commits. The disk is saved again before it is given up. */
+    /** Takes a copy that may lack something, as after lost commits. Its disk is saved again before it is given up, and never made empty. */
     public void recover(Instance instance, String archive, long bytes) {
+        instance.hasDisk |= instance.isPlaced() && !instance.storage.isRestored;
         DiskState.Copy known = instance.storage.copy;
         instance.storage.copy = known == null
                 ? new DiskState.Copy(archive, bytes, clock.nowS(), 0, instance.image, null)
