@@ -27,6 +27,7 @@ import org.calx.provider.engine.InvalidJobException;
 import org.calx.provider.engine.Job;
 import org.calx.provider.engine.JobKey;
 import org.calx.provider.engine.Run;
+import org.calx.provider.engine.Scratch;
 import org.calx.provider.internal.PortableDisks;
 
 /** Machines that run {@link Program}s in virtual time. They outlive their agent, and record the {@link Truth}. */
@@ -340,7 +341,9 @@ final class SimulatedEngine implements MovingTags {
     @Override
     public void clear(JobKey job) {
         change();
-        Disk.list(folder.resolve(job.name())).forEach(Disk::delete);
+        Disk.list(folder.resolve(job.name())).stream()
+                .filter(file -> !file.endsWith(Scratch.KEEP))
+                .forEach(Disk::delete);
     }
 
     /** A command for {@link #pack}, which is never really started. */

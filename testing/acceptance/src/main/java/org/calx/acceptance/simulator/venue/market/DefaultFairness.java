@@ -5,7 +5,6 @@ import static org.calx.acceptance.simulator.venue.market.Fields.number;
 import static org.calx.acceptance.simulator.venue.market.Fields.rows;
 import static org.calx.acceptance.simulator.venue.market.Fields.sum;
 import static org.calx.acceptance.simulator.venue.market.Fields.text;
-import static org.calx.acceptance.simulator.venue.market.Fields.whole;
 
 import java.util.List;
 import java.util.Map;
@@ -32,9 +31,9 @@ final class DefaultFairness implements Check {
     private final Board board;
 
     /** By debtor: its titles when it was last watched, and those that it was then shown to lose. */
-    private final Map<Integer, Set<Integer>> ownedIds = new TreeMap<>();
+    private final Map<Integer, Set<Long>> ownedIds = new TreeMap<>();
 
-    private final Map<Integer, Set<Integer>> shownIds = new TreeMap<>();
+    private final Map<Integer, Set<Long>> shownIds = new TreeMap<>();
     private final Map<Integer, String> groups = new TreeMap<>();
     private final Set<Long> endedIds = new TreeSet<>();
 
@@ -64,7 +63,7 @@ final class DefaultFairness implements Check {
         for (Customer debtor : world.customers()) {
             List<JsonNode> defaults = rows(Finance.read(debtor, "get_defaults"), "account_id", debtor.accountId());
             if (!defaults.isEmpty()) {
-                Set<Integer> titleIds = ids(Finance.read(debtor, "get_titles"));
+                Set<Long> titleIds = ids(Finance.read(debtor, "get_titles"));
                 checkSales(debtor, titleIds);
                 checkDebts(debtor, defaults, !titleIds.isEmpty());
                 ownedIds.put(debtor.accountId(), titleIds);
@@ -79,9 +78,13 @@ final class DefaultFairness implements Check {
         daily();
     }
 
-    private static Set<Integer> ids(JsonNode titles) {
-        return new TreeSet<>(
-                titles.valueStream().map(title -> whole(title, "title_id")).toList());
+    private static Set<Long> ids(JsonNode titles) {
+        return new TreeSet<>(titles.valueStream().map(DefaultFairness::titleId).toList());
+    }
+
+    /** After a loss of data, new ids lie beyond an {@code int}. */
+    private static long titleId(JsonNode title) {
+        return title.get("title_id").asLong();
     }
 
     private static List<JsonNode> loans(Customer debtor) {
@@ -89,14 +92,14 @@ final class DefaultFairness implements Check {
     }
 
     /** A declared default shows its plan, and any other auction its lot. */
-    private Set<Integer> shown(Customer debtor, JsonNode latest) {
-        Set<Integer> found = new TreeSet<>();
+    private Set<Long> shown(Customer debtor, JsonNode latest) {
+        Set<Long> found = new TreeSet<>();
         if (!is(latest, "stage", "cured", "ended")) {
             ApiJson.MAPPER
                     .readTree(world.operate("default", "show", "--json", "--account", debtor.accountId())
                             .out())
                     .path("title_ids")
-                    .forEach(id -> found.add(id.asInt()));
+                    .forEach(id -> found.add(id.asLong()));
         }
         if (!is(latest, "stage", "declared")) {
             loans(debtor).stream()
@@ -107,18 +110,17 @@ final class DefaultFairness implements Check {
         return found;
     }
 
-    private void checkSales(Customer debtor, Set<Integer> titleIds) {
+    private void checkSales(Customer debtor, Set<Long> titleIds) {
         int id = debtor.accountId();
-        Set<Integer> lostIds = new TreeSet<>(ownedIds.getOrDefault(id, Set.of()));
+        Set<Long> lostIds = new TreeSet<>(ownedIds.getOrDefault(id, Set.of()));
         lostIds.removeAll(titleIds);
         for (Customer buyer : lostIds.isEmpty() ? List.<Customer>of() : world.customers()) {
             for (JsonNode title : Finance.read(buyer, "get_titles")) {
-                if (lostIds.contains(whole(title, "title_id"))
-                        && text(title, "reference").startsWith("auction")) {
+                if (lostIds.contains(titleId(title)) && text(title, "reference").startsWith("auction")) {
                     judge(
                             Promise.QUOTE_IS_KEPT,
                             BEYOND_PLAN,
-                            shownIds.get(id).contains(whole(title, "title_id")),
+                            shownIds.get(id).contains(titleId(title)),
                             "%s was shown %s, and has lost %s".formatted(debtor, shownIds.get(id), title));
                     // The family would keep a node that is worth twice its floor.
                     judge(
