@@ -209,8 +209,7 @@ public final class ClusterNode implements AutoCloseable {
         }
         idle.keepAwake();
         try (AeronArchive archive = LocalArchive.connect(folder)) {
-            StoredLog log = StoredLog.read(folder.cluster(), archive);
-            return NodeExtent.of(archive, log, status().leadershipTerm(), () -> status().commitPosition());
+            return NodeExtent.of(archive, folder, status().leadershipTerm(), () -> status().commitPosition());
         }
     }
 

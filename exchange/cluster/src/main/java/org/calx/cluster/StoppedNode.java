@@ -160,7 +160,7 @@ public final class StoppedNode implements AutoCloseable {
 
     /** What a backup copies. */
     public NodeExtent extent() {
-        return NodeExtent.of(archive, log(), 0, () -> Long.MAX_VALUE);
+        return NodeExtent.of(archive, folder, 0, () -> Long.MAX_VALUE);
     }
 
     /**

@@ -76,6 +76,33 @@ class ThreeMembersTest {
                 members.node(other).state(), members.node(follower).state());
     }
 
+    /** While it is away, its catalogue gives the log an end. A backup with that catalogue would lack all later commands. */
+    @Test
+    void aFollowersLayoutChangesWhenItRejoinsInTheSameTerm() {
+        try (ClientDriver driver = ClientDriver.start(IdleMode.BACKOFF);
+                ExchangeClient client = AeronExchangeClient.connect(
+                        driver.endpoint(members.addresses(), "localhost"), OPERATOR, 1, 0)) {
+            TradingDay day = new TradingDay(client, 1);
+            day.open();
+            int follower = (members.leader() + 1) % ThreeMembers.COUNT;
+            String layout = layoutAt(follower, client.lastEventSequence());
+
+            members.node(follower).closeNow();
+            day.trade(20);
+            members.restart(follower);
+
+            assertThat(layoutAt(follower, client.lastEventSequence())).isNotEqualTo(layout);
+        }
+    }
+
+    private String layoutAt(int member, long event) {
+        ClusterNode node = members.node(member);
+        while (!node.status().ready() || node.status().lastEventSequence() < event) {
+            Poll.idle();
+        }
+        return node.extent().layout();
+    }
+
     @Test
     void theOthersAnswerAboutTheRecordingWhileTheFirstMemberIsDown() {
         try (ClientDriver driver = ClientDriver.start(IdleMode.BACKOFF)) {
