@@ -146,7 +146,7 @@ public final class WorkQueue {
                     .filter(_ -> grid.ownership.isPaused(request.work()))
                     .or(() -> Optional.of("the account is not active").filter(_ -> !grid.isActive(accountId)))
                     .or(waiter::obstacle);
-            boolean hasStarted = obstacle.isEmpty() && start();
+            boolean hasStarted = obstacle.isEmpty() && (booking == null ? search() : start(booking));
             if (booking != null && booking.isLive() && (hasStarted || obstacle.isPresent())) {
                 market.drop(booking);
             }
@@ -159,11 +159,7 @@ public final class WorkQueue {
             return hasStarted || place > 0;
         }
 
-        private boolean start() {
-            Lease lease = booking;
-            if (lease == null) {
-                return search();
-            }
+        private boolean start(Lease lease) {
             long nowS = grid.nowS();
             if (!lease.isLive()) {
                 return false;
