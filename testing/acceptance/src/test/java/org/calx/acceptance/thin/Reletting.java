@@ -145,6 +145,8 @@ final class Reletting implements Actor {
 
     /** Returns the rent of the same number of hours. */
     private double relet() {
+        // The wait for the damages lasts as long as the market's timeout for a silent node.
+        provider.report();
         provider.setPrice(indexPrice());
         assertThat(fleet().get("owed").asDouble()).isZero();
         successor.allow("grid", CASH);
