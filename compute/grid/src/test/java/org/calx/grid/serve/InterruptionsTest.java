@@ -84,8 +84,7 @@ class InterruptionsTest extends RelayTestBase {
         pass(5 * HOUR / 2);
         List<String> during = attempts();
         remedy.run();
-        pass(3 * HOUR / 2);
-        List<String> after = attempts();
+        List<String> after = attemptsAfter(3 * HOUR / 2);
 
         assertThat(Stream.of(0, 1, 2).map(at -> effect(NAMES.get(at), before.get(at), during.get(at), after.get(at))))
                 .containsExactlyElementsOf(effects);
@@ -149,8 +148,7 @@ class InterruptionsTest extends RelayTestBase {
         assertThat(market.billed(ALICE)).isZero();
 
         remedy.run();
-        pass(3 * HOUR / 2);
-        assertThat(attempts()).doesNotContain("");
+        assertThat(attemptsAfter(3 * HOUR / 2)).doesNotContain("");
     }
 
     private String effect(String name, String before, String during, String after) {
@@ -320,6 +318,20 @@ class InterruptionsTest extends RelayTestBase {
             host.jump(STEP_S);
             hadSuccessor |= replicaStates().equals(List.of("ready", "waiting"));
         }
+    }
+
+    /**
+     * Passes time, and returns the {@link #attempts}, with the last replica that ran in it. This test's agent does not return to the relay
+     * after a wait, so a new replica is replaced whenever its health check happens to report that.
+     */
+    private List<String> attemptsAfter(long seconds) {
+        String replica = "";
+        for (long leftS = seconds; leftS > 0; leftS -= STEP_S) {
+            pass(STEP_S);
+            String running = attempts().getLast();
+            replica = running.isEmpty() ? replica : running;
+        }
+        return List.of(attempts().get(0), attempts().get(1), replica);
     }
 
     /** The job and attempt that runs for each of {@link #NAMES}; empty if none does. */
