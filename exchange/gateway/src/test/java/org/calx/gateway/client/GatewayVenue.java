@@ -115,6 +115,11 @@ final class GatewayVenue extends SmallVenue implements Endpoint {
         return new LateGateway(late, client);
     }
 
+    /** Returns when so many WebSockets are open. The gateway counts one only after it has answered the handshake. */
+    void awaitConnections(int count) {
+        Poll.until(count + " WebSockets are open", () -> gateway.openConnections() == count);
+    }
+
     /** The log takes no more commands, and so many of the gateway's wait for it. */
     void backUpTo(int commands) {
         isLogFull = true;

@@ -84,9 +84,11 @@ class LimitsTest {
         GatewayLimits defaults = GatewayLimits.defaults();
         GatewayLimits limits = defaults.withMaxConnections(1);
         try (GatewayVenue venue = new GatewayVenue(config -> config.withLimits(limits));
-                TestClient first = new TestClient(venue);
-                TestClient second = new TestClient(venue)) {
-            assertThat(second.closeCode()).isIn(1013, -1);
+                TestClient first = new TestClient(venue)) {
+            venue.awaitConnections(1);
+            try (TestClient second = new TestClient(venue)) {
+                assertThat(second.closeCode()).isIn(1013, -1);
+            }
             assertThat(first.result("public/test", "{}").has("version")).isTrue();
         }
     }

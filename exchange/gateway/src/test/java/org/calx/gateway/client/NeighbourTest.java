@@ -34,6 +34,7 @@ class NeighbourTest {
         try (GatewayVenue venue = new GatewayVenue(config -> config.withLimits(limits));
                 TestClient reader = new TestClient(venue);
                 RawClient stalled = new RawClient(venue)) {
+            venue.awaitConnections(2);
             askUntilCut(stalled, mostRequests);
             for (int asked = 0; asked < mostRequests && venue.gateway.openConnections() == 2; asked++) {
                 reader.result("public/test", "{}");
@@ -118,13 +119,15 @@ class NeighbourTest {
         InetAddress other = InetAddress.ofLiteral("127.0.0.2");
         try (GatewayVenue venue = new GatewayVenue(config -> config.withLimits(limits));
                 RawClient first = new RawClient(venue);
-                RawClient second = new RawClient(venue);
-                RawClient third = new RawClient(venue);
-                RawClient neighbour = new RawClient(venue, other)) {
-            assertThat(third.read()).as("one more than half").isEqualTo("1013");
-            for (RawClient client : List.of(first, second, neighbour)) {
-                client.send("public/test", "{}");
-                assertThat(client.read()).contains("\"version\"");
+                RawClient second = new RawClient(venue)) {
+            venue.awaitConnections(2);
+            try (RawClient third = new RawClient(venue);
+                    RawClient neighbour = new RawClient(venue, other)) {
+                assertThat(third.read()).as("one more than half").isEqualTo("1013");
+                for (RawClient client : List.of(first, second, neighbour)) {
+                    client.send("public/test", "{}");
+                    assertThat(client.read()).contains("\"version\"");
+                }
             }
         }
     }

@@ -13,6 +13,9 @@ import java.util.Arrays;
 
 /** A WebSocket by hand: nothing reads what comes unless it is asked for, and nothing answers a ping. */
 final class RawClient implements AutoCloseable {
+    /** JUnit's timeout cannot interrupt a read from a socket. */
+    static final int READ_TIMEOUT_MS = 180_000;
+
     private static final byte[] MASK = {1, 2, 3, 4};
     private static final int SHORT = 125;
     private static final int FINAL = 0x80;
@@ -34,6 +37,7 @@ final class RawClient implements AutoCloseable {
     /** One over a given socket, which may speak TLS. */
     RawClient(GatewayVenue venue, InetAddress from, Socket socket) throws IOException {
         this.socket = socket;
+        socket.setSoTimeout(READ_TIMEOUT_MS);
         if (!socket.isConnected()) {
             socket.setReceiveBufferSize(4_096);
             socket.bind(new InetSocketAddress(from, 0));

@@ -15,6 +15,7 @@ final class RawHttp implements AutoCloseable {
 
     /** @param from an address of this machine */
     RawHttp(GatewayVenue venue, InetAddress from) throws IOException {
+        socket.setSoTimeout(RawClient.READ_TIMEOUT_MS);
         socket.bind(new InetSocketAddress(from, 0));
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), venue.gateway.port()));
         in = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.US_ASCII));

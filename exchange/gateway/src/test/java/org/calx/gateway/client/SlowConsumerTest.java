@@ -19,8 +19,7 @@ class SlowConsumerTest {
         try (GatewayVenue venue = new GatewayVenue(config -> config.withLimits(limits));
                 TestClient reader = new TestClient(venue);
                 RawClient stalled = new RawClient(venue)) {
-            reader.result("public/test", "{}");
-            assertThat(venue.gateway.openConnections()).isEqualTo(2);
+            venue.awaitConnections(2);
             assertThat(askUntilCut(stalled)).as("requests before the cut").isLessThan(MOST_REQUESTS);
             while (venue.gateway.openConnections() == 2) {
                 reader.result("public/test", "{}");
