@@ -192,7 +192,7 @@ select_tests() {
   [ -n "$seed" ] || seed=$(($(od -An -N4 -tu4 /dev/urandom) / 2))
   export CALX_SEED="$seed"
   options="-Dcalx.seed=$seed $(tag_options) ${classes:+-Dtest=$classes -Dsurefire.failIfNoSpecifiedTests=false}"
-  [ $suite = long ] || [ -n "$classes" ] || options="$options -Djunit.jupiter.execution.timeout.default=20m"
+  [ $suite = long ] || [ -n "$classes" ] || options="$options -Djunit.jupiter.execution.timeout.default=20m -Dcalx.hang.seconds=1260"
   # One method says nothing about its class.
   case $suite:$classes in *'#'*) ;; long:*) results_option=-Dcalx.results=$root/$long_results ;; esac
   [ $coverage = no ] || options="$options -Pcoverage"

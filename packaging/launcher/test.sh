@@ -215,7 +215,7 @@ run_surefire() {
   [ -z "$2" ] || logged_with_progress "$1" maven_for "$@" \
     -Dmaven.test.failure.ignore=true "-Dsurefire.hugePages=$(huge_pages)" "-Dcalx.report=$cpu_report" "-Dcalx.scratch=$scratch" \
     ${results_option:+"$results_option"} "-Dcalx.commit=$long_commit" -Djunit.jupiter.extensions.autodetection.enabled=true \
-    -Djunit.jupiter.extensions.autodetection.include=org.calx.report.ClassReport,org.calx.report.LongResults $options \
+    -Djunit.jupiter.extensions.autodetection.include='org.calx.report.*' $options \
     || record_failure "Maven could not run the tests of: $2" "$step_log"
 }
 

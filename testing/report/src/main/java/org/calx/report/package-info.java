@@ -1,2 +1,2 @@
-/** What the tests of all modules share: their seed, their ports, and the report of their CPU time. */
+/** What the tests of all modules share: their seed, their ports, the report of their CPU time, and the end of one that hangs. */
 package org.calx.report;
