@@ -60,7 +60,7 @@ final class InformedFlow implements Scene {
                     .isPresent());
             now = view.find(before).orElseThrow();
             hedges = view.hedges(before.month(), side, first.lastTradeNumber());
-            BigDecimal move = now.volatility().subtract(before.volatility()).multiply(BigDecimal.valueOf(side.sign()));
+            BigDecimal move = now.shift().subtract(before.shift()).multiply(BigDecimal.valueOf(side.sign()));
             if (fills >= MIN_FILLS && !hedges.isEmpty() && move.compareTo(VISIBLE_MOVE) >= 0) {
                 break;
             }
@@ -126,6 +126,7 @@ final class InformedFlow implements Scene {
         return Map.of(
                 "option", option.instrumentName(),
                 "volatility", shown.volatility(),
+                "shift", shown.shift(),
                 "bid", price(option, shown.quoteFor(Side.SELL)),
                 "ask", price(option, shown.quoteFor(Side.BUY)));
     }

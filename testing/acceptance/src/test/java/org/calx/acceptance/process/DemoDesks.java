@@ -66,12 +66,10 @@ record DemoDesks(String url, Api visitor) {
 
     void checkInformedFlow(JsonNode run) {
         boolean isBuy = "expects_more".equals(run.at("/steps/0/step").asString());
-        BigDecimal before = run.at("/steps/0/values/volatility").decimalValue();
-        BigDecimal after = steps(run, "requoted")
-                .findFirst()
-                .orElseThrow()
-                .get("volatility")
-                .decimalValue();
+        // The rest of the maker's volatility follows the venue's marks, which others move.
+        BigDecimal before = run.at("/steps/0/values/shift").decimalValue();
+        BigDecimal after =
+                steps(run, "requoted").findFirst().orElseThrow().get("shift").decimalValue();
 
         assertThat(steps(run, isBuy ? "buy" : "sell")).isNotEmpty();
         assertThat(after.compareTo(before)).as("%s", run).isEqualTo(isBuy ? 1 : -1);
