@@ -87,6 +87,7 @@ final class Scene {
                 clusters,
                 history,
                 deals,
+                new ResaleEnds(this),
                 new DeliveredHours(this),
                 new IdleHours(this),
                 new QueueWatch(this),
