@@ -1,6 +1,7 @@
 package org.calx.acceptance.simulator.venue.machines;
 
 import java.util.List;
+import org.calx.acceptance.simulator.venue.rent.Mirror;
 import org.calx.acceptance.simulator.venue.story.Check;
 import org.calx.acceptance.simulator.venue.story.JournalFeed;
 import org.calx.grid.state.Lease;
@@ -16,9 +17,9 @@ record ResaleEnds(Scene scene) implements Check {
     public void onCommit(String service, Transaction sql, List<PostedEntry> entries) {
         if (JournalFeed.GRID.equals(service)) {
             scene.store.leases.changes().stream()
-                    .filter(change -> change.before() == null && changesSize(change.after()))
-                    .forEach(change ->
-                            scene.clusters.listed().forEach(cluster -> cluster.agent.expect(change.after().startS)));
+                    .map(Mirror.Change::after)
+                    .filter(lease -> lease.startS > scene.nowS() && changesSize(lease))
+                    .forEach(lease -> scene.clusters.listed().forEach(cluster -> cluster.agent.expect(lease.startS)));
         }
     }
 
